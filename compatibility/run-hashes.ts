@@ -47,7 +47,8 @@ function withoutWording({ why, ...data }: SimulationEvent): unknown {
     ...[left.value, operator, right.value],
     holds,
   ]);
-  const facts = data.type === 'CommandNotApplicable' ? [data.type, data.command] : data;
+  const recorded = { ...data, lostValues: undefined };
+  const facts = data.type === 'CommandNotApplicable' ? [data.type, data.command] : recorded;
   return [facts, why.rule, compared];
 }
 

@@ -5,7 +5,7 @@ import { configSchema } from '#models/kafka/config-schema';
 import { settingsOf } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { topicSetup } from '#models/kafka/topics/topic-setup';
-import { GENERATION_NAMES, GENERATIONS } from '#models/kafka/versions';
+import { KAFKA_VERSIONS, releaseThatChanged, rulesOf, type Rule } from '#models/kafka/versions';
 import { code, page, table } from './markdown';
 import { fieldTable, json, schemaAt, valuesOf } from './schema';
 import { declaration, declarationsIn, membersOf, named } from './source';
@@ -32,7 +32,7 @@ export function configurationPage(): string {
     '## `kafka.topics`',
     fieldTable({ type: 'object', entries: topic }, topicFields, {}),
     '## `kafka.behaviour`',
-    '`kafka.version` sets these switches as in one of the columns. Any other version from 0.10 on uses the column before it, except that 3.9 heeds the unclean setting, and 4.1 and later use 4.4.',
+    '`kafka.version` sets these switches, for any version from 0.10 to 4.4. A version such as 3.9 means its last patch release. 4.0.0 came out before `staleFetchGuard`, and lacks it.',
     switchTable(),
     '## `clients`',
     '`producers` and `consumers` list the clients that a run starts with. They take the fields of ' +
@@ -57,12 +57,16 @@ function commonTable(): string {
 
 function switchTable(): string {
   return table(
-    ['Switch', ...GENERATION_NAMES, 'Meaning'],
-    membersOf(declaration(SCHEMA, 'behaviour')).map(({ name, comment }) => [
-      code(name),
-      ...GENERATION_NAMES.map((version) => (Reflect.get(GENERATIONS[version], name) ? 'on' : '')),
-      comment,
-    ]),
+    ['Switch', 'On in Kafka', 'Changed in', 'Meaning'],
+    membersOf(declaration(SCHEMA, 'behaviour')).map(({ name, comment }) => {
+      const rule = name as Rule;
+      const isOn = (version: string | undefined) => version !== undefined && rulesOf(version)[rule];
+      const firsts = KAFKA_VERSIONS.filter((one, at) => isOn(one) && !isOn(KAFKA_VERSIONS[at - 1]));
+      const lasts = KAFKA_VERSIONS.filter((one, at) => isOn(one) && !isOn(KAFKA_VERSIONS[at + 1]));
+      const ranges = firsts.map((first, at) => [...new Set([first, lasts[at]])].join(' to '));
+      const isConstant = KAFKA_VERSIONS.every(isOn);
+      return [code(name), ranges.join(', '), isConstant ? '' : releaseThatChanged(rule), comment];
+    }),
   );
 }
 

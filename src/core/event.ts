@@ -27,7 +27,12 @@ export type SharedEvent =
   | ProduceAcknowledged
   | ProduceRejected
   | ProduceFailed
-  | { readonly type: 'ProduceAbandoned'; readonly request: CommandNumber }
+  | {
+      readonly type: 'ProduceAbandoned';
+      readonly request: CommandNumber;
+      /** Only with acks=0: the records, which are lost, although the producer counts them as sent. */
+      readonly lostValues?: readonly RecordValue[];
+    }
   | FollowerFetched
   | LogTruncated
   | HighWatermarkAdvanced

@@ -99,6 +99,15 @@ export function truncateTo(log: Log, offset: Offset): Log {
   return { batches: take(log.batches, batchIndexAbove(log, offset)), endOffset: offset };
 }
 
+/** The log up to `offset`. Unlike a truncation, this keeps the first part of a batch that `offset` lies in. */
+export function recordsBelow(log: Log, offset: Offset): Log {
+  const whole = truncateTo(log, boundaryAt(log, offset));
+  const batch = batchAt(log, offset);
+  if (batch === undefined || batch.baseOffset === offset) return whole;
+  const values = batch.values.slice(0, offset - batch.baseOffset);
+  return appendBatch(whole, { ...batch, nextOffset: offset, values });
+}
+
 /** The batches that end above `offset`, oldest first. */
 export function batchesAbove(log: Log, offset: Offset): readonly Batch[] {
   return slice(log.batches, batchIndexAbove(log, offset));

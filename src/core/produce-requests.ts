@@ -40,7 +40,7 @@ export function hasFailed(request: TrackedProduce | undefined): boolean {
   return status === 'refused' || status === 'fenced' || status === 'unknown';
 }
 
-/** Whether a request was acknowledged, or appended with acks=0. */
+/** Whether a request was acknowledged, or has ended with acks=0. */
 export function countsAsWritten(request: TrackedProduce): boolean {
   return request.status !== 'pending' && !hasFailed(request);
 }
@@ -50,9 +50,13 @@ export function isMissing(request: TrackedProduce | undefined): boolean {
   return request?.status === 'lost' || request?.isSentAndLost === true;
 }
 
-/** The values that were stored for a request. For a retry that the leader treated as a duplicate, those of the original batch. */
+/**
+ * The values that were stored for a request, and were not deleted since. For a retry that the leader treated as a
+ * duplicate, those of the original batch.
+ */
 export function storedValuesOf(request: TrackedProduce): readonly RecordValue[] {
-  return (request.batch ?? request).values;
+  const { values } = request.batch ?? request;
+  return request.deleted === undefined ? values : values.slice(request.deleted);
 }
 
 export function requestOf(
@@ -89,6 +93,9 @@ export function observeRequest(
       });
     }
     case 'ProduceRejected':
+      // Over a network, the rejection of a request with acks=0 only closes the connection.
+      if (event.acks === '0' && after.capabilities.network)
+        return lostUnnoticed(produceRequests, event.request, event.error);
       return record(produceRequests, pendingRequest(event), {
         status: event.error === 'FENCED_LEADER_EPOCH' ? 'fenced' : 'refused',
         error: event.error,
@@ -109,10 +116,46 @@ export function observeRequest(
     case 'ProduceFailed':
       return settled(produceRequests, event.request, { status: 'unknown', error: event.error });
     case 'ProduceAbandoned':
+      if (event.lostValues !== undefined)
+        return lostUnnoticed(produceRequests, event.request, null);
       return settled(produceRequests, event.request, { status: 'unknown' });
     default:
       return produceRequests;
   }
+}
+
+/** A request with acks=0 that no broker appends is lost, since its producer counts it as sent. */
+function lostUnnoticed(
+  produceRequests: ProduceRequests,
+  request: CommandNumber,
+  error: string | null,
+): ProduceRequests {
+  const change = { status: 'unanswered', isSentAndLost: true, error } as const;
+  return withLossesListed(produceRequests, settled(produceRequests, request, change));
+}
+
+/** Marks the requests with acks=0 that the network has dropped. No event names them. */
+export function observeDroppedRequests(
+  produceRequests: ProduceRequests,
+  { droppedRequests = [] }: ClusterView,
+): ProduceRequests {
+  if (produceRequests.counts.pending === produceRequests.waiting) return produceRequests;
+  return droppedRequests.reduce((next, id) => lostUnnoticed(next, id, null), produceRequests);
+}
+
+/** Notes the records below `offset` of a log as deleted. A record that was lost before stays lost. */
+export function withDeletion(
+  produceRequests: ProduceRequests,
+  log: Log,
+  offset: Offset,
+): ProduceRequests {
+  return slice(produceRequests.promises).reduce((next, request, index) => {
+    const { batch, deleted = 0 } = request;
+    if (batch === undefined || isMissing(request)) return next;
+    const count = Math.min(offset, batch.nextOffset) - batch.baseOffset;
+    if (count <= deleted || !holdsBatch(log, batch)) return next;
+    return changed(next, index, { ...request, deleted: count });
+  }, produceRequests);
 }
 
 /** A new entry for a request that has no append and no outcome yet. */
@@ -237,8 +280,8 @@ export function checkLossOf(
 function judged(produceRequests: ProduceRequests, log: Log, index: number): ProduceRequests {
   const promise = at(produceRequests.promises, index);
   if (promise === undefined || !countsAsWritten(promise)) return produceRequests;
-  const { batch, turns = 0 } = promise;
-  const isHeld = batch !== undefined && holdsBatch(log, batch);
+  const { batch, deleted, turns = 0 } = promise;
+  const isHeld = batch !== undefined && (deleted === batch.values.length || holdsBatch(log, batch));
   if (isHeld !== isMissing(promise)) return produceRequests;
   if (promise.status === 'unanswered')
     return changed(produceRequests, index, { ...promise, isSentAndLost: !isHeld });

@@ -11,6 +11,7 @@ import {
   hasFailed,
   isMissing,
   requestOf,
+  storedValuesOf,
   type ProduceRequests,
 } from './produce-requests';
 import { EMPTY_SCOREBOARD, type Scoreboard } from './scoreboard';
@@ -71,21 +72,22 @@ export function vanishedRecordsOf({ view, history }: Situation): readonly Record
   const isGone = (batch: Batch) => !view.brokers.some((broker) => holdsBatch(broker.log, batch));
   for (const { record } of slice(log.batches).filter(isGone)) {
     const tallied = record === undefined ? undefined : talliedIn(view, record);
-    if (record !== undefined && tallied?.expected === true) ofProducers.set(record, tallied.value);
+    if (record !== undefined && tallied?.expected === true && !tallied.isDeleted)
+      ofProducers.set(record, tallied.value);
   }
   // A duplicated record has not vanished if some broker still has another copy of it.
   if (ofProducers.size > 0) {
     for (const broker of view.brokers)
       for (const { record = -1 } of slice(broker.log.batches)) ofProducers.delete(record);
   }
-  const ofRequests = new Set(
+  const ofRequests = new Map(
     slice(history.produceRequests.promises).flatMap((request) =>
       request.batch && countsAsWritten(request) && !isMissing(request) && isGone(request.batch)
-        ? request.batch
+        ? [[request.batch, storedValuesOf(request)] as const]
         : [],
     ),
   );
-  return [...[...ofRequests].flatMap(({ values }) => values), ...ofProducers.values()];
+  return [...[...ofRequests.values()].flat(), ...ofProducers.values()];
 }
 
 function talliedIn({ clients }: ClusterView, record: number): TalliedRecord | undefined {

@@ -44,6 +44,8 @@ export interface TalliedRecord {
   readonly copies: number;
   /** How many of the record's copies are stored after a later record of the same producer. */
   readonly lateCopies: number;
+  /** Whether a broker has deleted the record on purpose, so that it cannot be lost. */
+  readonly isDeleted?: true;
 }
 
 export const EMPTY_TALLY: Tally = {
@@ -120,8 +122,8 @@ export function talliedRecord(tally: Tally, id: number): TalliedRecord {
   return record;
 }
 
-export function isLost({ expected, copies }: TalliedRecord): boolean {
-  return expected && copies === 0;
+export function isLost({ expected, copies, isDeleted }: TalliedRecord): boolean {
+  return expected && copies === 0 && isDeleted === undefined;
 }
 
 export function isDuplicated({ copies }: TalliedRecord): boolean {
@@ -185,6 +187,14 @@ export function withLoss(tally: Tally, ids: readonly number[]): Tally {
 
 export function expectInLog(tally: Tally, id: number, isAcknowledged: boolean): Tally {
   return withRecord(tally, id, { ...talliedRecord(tally, id), expected: true, isAcknowledged });
+}
+
+/** Notes that a broker has deleted these records on purpose. A record that was lost before stays lost. */
+export function countDeletion(tally: Tally, ids: readonly number[]): Tally {
+  return ids.reduce((next, id) => {
+    const record = talliedRecord(next, id);
+    return isLost(record) ? next : withRecord(next, id, { ...record, isDeleted: true });
+  }, tally);
 }
 
 /**

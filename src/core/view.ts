@@ -37,6 +37,8 @@ export interface ClusterView<L = Log> {
   /** The waiting acks=all requests. A long backlog lists only its oldest and newest (`WAITERS_LISTED`), and so does `messages`. */
   readonly waiters: readonly WaiterView[];
   readonly messages: readonly MessageView[];
+  /** The hand-made produce requests with acks=0 that never reached a broker; absent if there is none. */
+  readonly droppedRequests?: readonly CommandNumber[];
   /** How many waiting requests and messages the lists leave out; absent if they are complete. */
   readonly unlisted?: { readonly waiters: number; readonly messages: number };
   readonly timers: readonly TimerView[];
@@ -382,6 +384,8 @@ export interface TrackedProduce {
   readonly turns?: number;
   /** Whether the request is a duplicate of a batch that an earlier request already counts as written. */
   readonly isRepeat?: boolean;
+  /** How many of the batch's first records were deleted on purpose, and so cannot be lost; absent if none was. */
+  readonly deleted?: number;
   /** For a request with acks=0: whether the newest leader lacks its records. The status stays `unanswered` either way. */
   readonly isSentAndLost?: boolean;
 }

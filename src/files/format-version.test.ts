@@ -47,6 +47,8 @@ test.each<[version: number, config: object, command: object]>([
   [4, { kafka: { orderedConnections: true } }, CLOCK],
   [4, { kafka: { orderedConnections: false } }, CLOCK],
   [5, {}, { type: 'runUntil', until: { kind: 'truncation' }, limitMs: 1_000 }],
+  [6, { kafka: { exactLogStart: true } }, CLOCK],
+  [6, { kafka: { version: '3.4' } }, CLOCK],
 ])('version %i holds %j with %j, and is read back', (version, given, command) => {
   const config = completed(given);
   const run = readAs('run', source({ config, commands: [command] }));
@@ -60,7 +62,7 @@ test.each<[version: number, config: object, command: object]>([
   expect(readAs('lesson', { text: lessonText, name: null })).toEqual(lesson);
 
   const playlistText = writePlaylist({ title: 'T', items: [] }, [lessonText]);
-  expect(formatOf(playlistText)).toBe(`isrscope-playlist/${[2, 4, 5, 6, 7][version - 1]}`);
+  expect(formatOf(playlistText)).toBe(`isrscope-playlist/${[2, 4, 5, 6, 7, 8][version - 1]}`);
   expect(readAs('playlist', { text: playlistText, name: null }).lessons).toEqual([lesson]);
 });
 

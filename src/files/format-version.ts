@@ -1,7 +1,8 @@
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
+import { settingsOf } from '#models/kafka/defaults';
 
-export type Version = 1 | 2 | 3 | 4 | 5;
+export type Version = 1 | 2 | 3 | 4 | 5 | 6;
 
 /** The fields of commands and of clients that version 2 added. */
 const NEWER_FIELDS = ['topic', 'partition', 'key', 'keys', 'throttle'];
@@ -29,9 +30,11 @@ const OLDER_CONDITIONS = ['time', 'isrChange', 'leaderChange', 'highWatermark', 
 /**
  * The oldest version of a run file, a lesson file or a stored run that can hold this run, so that older releases open
  * it if they can replay it. Version 2 added several partitions, log directories, follower reads and throttles.
- * Version 3 added outages that hold messages, version 4 ordered connections, and version 5 more conditions of `runUntil`.
+ * Version 3 added outages that hold messages, version 4 ordered connections, version 5 more conditions of `runUntil`,
+ * and version 6 the Kafka version and two corrections.
  */
 export function runVersionOf(config: ClusterConfig, commands: readonly Command[]): Version {
+  if (needsVersion6(config)) return 6;
   if (commands.some(hasNewerCondition)) return 5;
   if (namesConnectionOrder(config)) return 4;
   if (commands.some((command) => 'holds' in command)) return 3;
@@ -45,6 +48,12 @@ export function runVersionOf(config: ClusterConfig, commands: readonly Command[]
 
 export function hasNewerCondition(command: Command): boolean {
   return command.type === 'runUntil' && !OLDER_CONDITIONS.includes(command.until.kind);
+}
+
+export function needsVersion6(config: ClusterConfig | undefined): boolean {
+  if (config === undefined) return false;
+  const { version, exactLogStart, behaviour } = settingsOf(config);
+  return (version ?? exactLogStart ?? behaviour.fencingEndsSession) !== undefined;
 }
 
 export function namesConnectionOrder(config: ClusterConfig | undefined): boolean {

@@ -20,19 +20,19 @@ export type FieldReader<Result> = (
  */
 export const KINDS = {
   run: {
-    versions: [1, 2, 3, 4, 5],
+    versions: [1, 2, 3, 4, 5, 6],
     identifiedBy: 'commands',
     bytesMax: RUN_FILE_BYTES_MAX,
     read: readRun,
   },
   playlist: {
-    versions: [1, 2, 3, 4, 5, 6, 7],
+    versions: [1, 2, 3, 4, 5, 6, 7, 8],
     identifiedBy: 'items',
     bytesMax: PLAYLIST_BYTES_MAX,
     read: readPlaylistFields,
   },
   lesson: {
-    versions: [1, 2, 3, 4, 5],
+    versions: [1, 2, 3, 4, 5, 6],
     identifiedBy: 'steps',
     bytesMax: LESSON_BYTES_MAX,
     read: readLesson,

@@ -10,6 +10,7 @@ import {
 import {
   hasNewerCondition,
   namesConnectionOrder,
+  needsVersion6,
   runVersionOf,
   type Version,
 } from './format-version';
@@ -37,6 +38,7 @@ export function lessonVersionOf(lesson: Scenario): Version {
   const { config, steps, afterEnd = [], tryIt } = lesson;
   const commands = steps.map(({ command }) => command);
   const allCommands = [...commands, ...afterEnd, ...(tryIt?.commands ?? [])];
+  if ([config, tryIt?.config].some(needsVersion6)) return 6;
   if (hasFeedback(lesson) || allCommands.some(hasNewerCondition)) return 5;
   if ([config, tryIt?.config].some(namesConnectionOrder)) return 4;
   if (tryIt !== undefined || usesEndingFields(lesson)) return 3;

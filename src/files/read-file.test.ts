@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { MODELS } from '#models/index';
 import { kafkaDefinition } from '#models/kafka/definition';
-import { GENERATIONS } from '#models/kafka/versions';
+import { rulesOf } from '#models/kafka/versions';
 import { scenarioRun } from '#worker/storage/run';
 import { writeRunFile } from '#worker/runs/run-file';
 import { FileError } from './file-error';
@@ -76,7 +76,7 @@ describe('defaults', () => {
       modelId: 'kafka',
       config: {
         brokers: [1, 2, 3],
-        kafka: { behaviour: GENERATIONS['3.6'], autoLeaderRebalance: true, startAtRest: true },
+        kafka: { behaviour: rulesOf('3.6'), autoLeaderRebalance: true, startAtRest: true },
       },
       commands: [
         { acks: 'all' },
@@ -91,22 +91,16 @@ describe('defaults', () => {
     expect(runOf({ modelId: id, commands: [] }).config).toEqual(defaultConfig);
   });
 
-  test('of Kafka 3.9 heed the unclean setting', () => {
-    expect(runOf({ config: { kafka: { version: '3.9' } }, commands: [] }).config).toMatchObject({
-      kafka: { behaviour: { ...GENERATIONS['3.7'], uncleanElectionSetting: true } },
-    });
-  });
-
   test.each([
-    ['3.8', '3.7'],
-    [3.8, '3.7'],
-    ['v2.8.2', '2.7'],
+    ['3.8', '3.8'],
+    [3.4, '3.4'],
+    ['v2.8.2', '2.8.2'],
     [4, '4.0'],
-    ['4.1', '4.4'],
-    ['5.0', '4.4'],
-  ] as const)('of Kafka %j are the rules of %s', (version, generation) => {
-    expect(runOf({ config: { kafka: { version } }, commands: [] }).config).toMatchObject({
-      kafka: { behaviour: GENERATIONS[generation] },
+    ['3.9.0', '3.9.0'],
+    ['0.10.2.2', '0.10'],
+  ])('of Kafka %j are the rules and the name of %s', (typed, version) => {
+    expect(runOf({ config: { kafka: { version: typed } }, commands: [] }).config).toMatchObject({
+      kafka: { version, behaviour: rulesOf(version) },
     });
   });
 
@@ -117,7 +111,7 @@ describe('defaults', () => {
       kafka: {
         replicas: [7],
         metadataMs: [5],
-        behaviour: { ...GENERATIONS['0.10'], epochInReply: true },
+        behaviour: { ...rulesOf('0.10'), epochInReply: true },
       },
     });
   });
@@ -211,7 +205,7 @@ describe('an error gives the position and the cause', () => {
       '"__proto__":{},"startMs"',
       'there is no such field. The fields here are brokers',
     ],
-    ['run/1', 'run/6', '“isrscope-run/6” needs a newer version of isrscope'],
+    ['run/1', 'run/7', '“isrscope-run/7” needs a newer version of isrscope'],
     ['null', '['.repeat(100_000), 'nested more than 32 levels'],
   ])('case %#: %j', async (from, to, message) => {
     expect(await messageFor(changed(from, to))).toContain(message);
@@ -227,7 +221,9 @@ describe('an error gives the position and the cause', () => {
       Buffer.from('{\n"\xb8\xb1\xb1\xbe"}', 'latin1'),
     ],
     ['this text is not in UTF-8', Buffer.from('{"\xc3\xa9 \xe9"}', 'latin1')],
-    ['a Kafka version from 0.10 on', TYPED_RUN.replace('3.6', '0.9')],
+    ['a Kafka version from 0.10 on', TYPED_RUN.replace('3.6', 'latest')],
+    ['Kafka 0.9. The nearest version that it knows is 0.10.', TYPED_RUN.replace('3.6', '0.9')],
+    ['Kafka 9.9. The nearest version that it knows is 4.4.', TYPED_RUN.replace('3.6', '9.9')],
     ['the link is incomplete', '#/playlists/z.AAAA'],
   ])('%s', async (message, input) => {
     expect(await messageFor(input)).toContain(message);
@@ -248,7 +244,7 @@ describe('a file in Kafka’s own terms', () => {
         uncleanLeaderElection: true,
         autoLeaderRebalance: false,
         replicas: [1, 2, 3, 4],
-        behaviour: GENERATIONS['3.6'],
+        behaviour: rulesOf('3.6'),
       },
     });
   });

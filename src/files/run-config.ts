@@ -6,9 +6,16 @@ import { commonConfigEntries } from '#models/common/config';
 import type { ModelDefinition } from '#models/common/model-definition';
 import { kafkaDefaults, settingsOf } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
-import { behaviourOfRelease, kafkaVersionOf } from '#models/kafka/versions';
+import {
+  isKnownVersion,
+  nearestVersion,
+  NEWEST_VERSION,
+  parseVersion,
+  rulesOf,
+} from '#models/kafka/versions';
 import { withBrokerList, withKafkaNames } from './config-shorthand';
 import { isObject, type Fields } from './json';
+import checks from '#texts/config-checks';
 import t from '#texts/files';
 import { fieldOf, normalize, withDefaults, withoutField } from './normalize';
 import { withPlacement } from './placement-shorthand';
@@ -32,7 +39,7 @@ export function completeConfig(
   const schema = model.configSchema;
   if (!isObject(typed)) return typed;
   const isKafka = model.id === kafkaDefinition.id;
-  const { config, version } = isKafka ? splitVersion(typed) : { config: typed, version: null };
+  const { config, version } = isKafka ? withVersion(typed) : { config: typed, version: null };
   const listed = withBrokerList(config);
   const given = normalize(
     schema,
@@ -61,33 +68,36 @@ function withBothClientLists(config: Fields): Fields {
 }
 
 function kafkaSettings(base: ClusterConfig, brokers: readonly number[], version: string | null) {
-  const settings = settingsOf(base);
+  const { version: ofBase, ...settings } = settingsOf(base);
   return {
     ...settings,
+    ...(version === null && ofBase !== undefined && { version: ofBase }),
     replicas: brokers,
     metadataMs: kafkaDefaults(brokers).metadataMs,
-    behaviour: version === null ? settings.behaviour : behaviourOfRelease(version),
+    behaviour: version === null ? settings.behaviour : rulesOf(version),
   };
 }
 
-/** Takes `kafka.version` out of a configuration. It selects the defaults of the behaviour switches, and is not stored. */
-function splitVersion(typed: Fields): { config: Fields; version: string | null } {
+/** Reads `kafka.version`, which selects the defaults of the behaviour switches. A run names it unless it is the newest. */
+function withVersion(typed: Fields): { config: Fields; version: string | null } {
   const kafka = fieldOf(typed, 'kafka');
   const isShorthand = typeof kafka === 'string' || typeof kafka === 'number';
-  const version = isShorthand ? kafka : fieldOf(kafka, 'version');
-  if (version === undefined) return { config: typed, version: null };
-  const settings = isObject(kafka) ? withoutField(kafka, 'version') : {};
-  const path = isShorthand ? 'config.kafka' : 'config.kafka.version';
-  return {
-    config: { ...withoutField(typed, 'kafka'), kafka: settings },
-    version: versionNamed(version, path),
+  const given = isShorthand ? kafka : fieldOf(kafka, 'version');
+  if (given === undefined) return { config: typed, version: null };
+  const version = versionNamed(given, isShorthand ? 'config.kafka' : 'config.kafka.version');
+  const settings = {
+    ...(isObject(kafka) && withoutField(kafka, 'version')),
+    ...(version !== NEWEST_VERSION && { version }),
   };
+  return { config: { ...withoutField(typed, 'kafka'), kafka: settings }, version };
 }
 
 function versionNamed(typed: unknown, path: string): string {
   // Without quotes, 0.10 arrives as 0.1.
   const text = typed === 0.1 ? '0.10' : typeof typed === 'number' ? String(typed) : typed;
-  const version = typeof text === 'string' ? kafkaVersionOf(text) : null;
+  const version = typeof text === 'string' ? parseVersion(text) : null;
   if (version === null) throw new InputError(path, t().invalidKafkaVersion);
+  if (!isKnownVersion(version))
+    throw new InputError(path, checks().unknownVersion(version, nearestVersion(version)));
   return version;
 }

@@ -14,6 +14,8 @@ export const FORMAT_WITH_PICTURES = 'isrscope-playlist/5';
 export const FORMAT_WITH_DECISIONS = 'isrscope-playlist/6';
 /** The format of a playlist that carries a lesson of version 5. */
 const FORMAT_WITH_FEEDBACK = 'isrscope-playlist/7';
+/** The format of a playlist that carries a lesson of version 6. */
+const FORMAT_WITH_KAFKA_VERSIONS = 'isrscope-playlist/8';
 
 /** The formats that may carry lessons. */
 export const CARRYING_FORMATS = [
@@ -23,6 +25,7 @@ export const CARRYING_FORMATS = [
   FORMAT_WITH_PICTURES,
   FORMAT_WITH_DECISIONS,
   FORMAT_WITH_FEEDBACK,
+  FORMAT_WITH_KAFKA_VERSIONS,
 ];
 
 /**
@@ -44,6 +47,7 @@ function formatOf(items: readonly PlaylistItem[], lessons: readonly string[]): s
   const versions = lessons.map(
     (lesson) => /^\{\s*"format": "isrscope-lesson\/(\d+)"/.exec(lesson)?.[1],
   );
+  if (versions.includes('6')) return FORMAT_WITH_KAFKA_VERSIONS;
   if (versions.includes('5')) return FORMAT_WITH_FEEDBACK;
   if (versions.includes('4') || items.filter(isSlide).some(({ slide }) => slide === 'decision'))
     return FORMAT_WITH_DECISIONS;

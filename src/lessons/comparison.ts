@@ -1,7 +1,6 @@
 import type { KafkaBehaviour } from '#models/kafka/config-schema';
 import type { Command } from '#core/command';
 import type { Ms } from '#core/ids';
-import type { GenerationName } from '#models/kafka/versions';
 import type { ClusterConfig } from '#core/model';
 import type { Expectation } from './scenario';
 import { settingsOf } from '#models/kafka/defaults';
@@ -15,10 +14,8 @@ export interface Comparison {
   readonly id: string;
   /** Proposals and issues that made the difference, for example `KIP-101`; none where there is no difference. */
   readonly changes: readonly string[];
-  /** The generation that brought the change; null where no generation did. */
-  readonly since: GenerationName | null;
-  /** The version itself, where it lies between two generations: `3.7`. */
-  readonly version: string | null;
+  /** The release that brought the change; null where none did. */
+  readonly since: string | null;
   readonly title: string;
   /** What the change is, or what real clusters did: one or two sentences. */
   readonly summary: string;

@@ -33,11 +33,7 @@ export function summaryOf(run: TrackHandle) {
   const isSentOnly = partitions.some(({ end }) => end.view.clients?.includesAcksZero === true);
   const facts = [
     ...counted(acknowledged, 'record', isSentOnly ? 'counted as written' : 'acknowledged'),
-    ...counted(
-      recordsIn(run, 'unanswered'),
-      'record',
-      'written with acks=0, which gets no response',
-    ),
+    ...counted(recordsIn(run, 'unanswered'), 'record', 'sent with acks=0, which gets no response'),
     ...partitions.flatMap((track) => about(track, replicaChange(track))),
   ];
   const troubles = [

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { listRecordings, recordingsFolder } from '#cli/recordings';
 import type { KafkaBehaviour } from '#models/kafka/config-schema';
-import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '#models/kafka/versions';
+import { releaseThatChanged, rulesOf, GENERATIONS, type Generation } from '#models/kafka/versions';
 import { kafka } from '#models/kafka/model';
 import { alignByTime } from '#engine/comparison/axis';
 import { findingDifferences } from '#engine/comparison/differences';
@@ -39,10 +39,10 @@ function comparison(id: string): Comparison {
 }
 
 /** Generations in which a comparison's commands end as a side says. */
-function generationsLike(id: string, side: 'before' | 'after'): readonly GenerationName[] {
+function generationsLike(id: string, side: 'before' | 'after'): readonly Generation[] {
   const one = comparison(id);
-  return GENERATION_NAMES.filter((name) => {
-    const { frames } = run(one, { behaviour: GENERATIONS[name] });
+  return GENERATIONS.filter((name) => {
+    const { frames } = run(one, { behaviour: rulesOf(name) });
     return wrong(one[side], frames).length === 0;
   });
 }
@@ -103,21 +103,17 @@ describe('the comparisons', () => {
         (rule) => before.behaviour[rule] !== after.behaviour[rule],
       ),
     );
-    const known = Object.keys(GENERATIONS['4.4']);
+    const known = Object.keys(rulesOf('4.4'));
     expect(switched.toSorted()).toEqual(known.toSorted());
   });
 
-  it('stand at the generation that brought the rule', () => {
+  it('name the release that changed the rule', () => {
     for (const { since, before, after } of ruleComparisons) {
-      const place = GENERATION_NAMES.indexOf(since ?? '0.10');
-      const [older, newer] = [GENERATION_NAMES[place - 1], GENERATION_NAMES[place]];
-      if (older === undefined || newer === undefined) throw new Error('0.10 brings nothing');
       for (const rule of Object.keys(after.behaviour) as (keyof KafkaBehaviour)[]) {
         if (before.behaviour[rule] === after.behaviour[rule]) continue;
-        expect(GENERATIONS[newer][rule], rule).toBe(after.behaviour[rule]);
+        expect(rulesOf(since ?? '')[rule], rule).toBe(after.behaviour[rule]);
         // No release applied an ISR shrink before it was confirmed.
-        const earlier = rule === 'maximalIsr' ? true : before.behaviour[rule];
-        expect(GENERATIONS[older][rule], rule).toBe(earlier);
+        if (rule !== 'maximalIsr') expect(since, rule).toBe(releaseThatChanged(rule));
       }
     }
   });
@@ -164,9 +160,8 @@ describe('what real clusters did', () => {
   });
 
   it('is so in every generation that has the rule, and in none that has not @full', () => {
-    const since = (name: GenerationName) => GENERATION_NAMES.slice(GENERATION_NAMES.indexOf(name));
-    const before = (name: GenerationName) =>
-      GENERATION_NAMES.slice(0, GENERATION_NAMES.indexOf(name));
+    const since = (name: Generation) => GENERATIONS.slice(GENERATIONS.indexOf(name));
+    const before = (name: Generation) => GENERATIONS.slice(0, GENERATIONS.indexOf(name));
     expect(generationsLike('lost-record', 'before')).toEqual(['0.10']);
     expect(generationsLike('lost-record', 'after')).toEqual(since('0.11'));
     expect(generationsLike('diverged', 'before')).toEqual(['0.11']);
@@ -174,7 +169,7 @@ describe('what real clusters did', () => {
     expect(generationsLike('which-error', 'after')).toEqual(since('3.7'));
     expect(generationsLike('visible-below-minimum', 'before')).toEqual(before('3.7'));
     expect(generationsLike('visible-below-minimum', 'after')).toEqual(since('3.7'));
-    expect(generationsLike('paused-leader', 'before')).toEqual(GENERATION_NAMES);
+    expect(generationsLike('paused-leader', 'before')).toEqual(GENERATIONS);
   });
 
   it('an epoch without records is unknown to its leader before 2.0.1, and ends at its log end after', () => {

@@ -14,8 +14,6 @@ export const epochRules: readonly Comparison[] = [
   ruleOf(cutToHighWatermark, {
     id: 'truncation-by-epoch',
     changes: ['KIP-101'],
-    since: '0.11',
-    version: '0.11',
     title: 'Followers truncate by leader epoch',
     summary:
       'Each record carries the epoch of the leader that wrote it. A follower asks the leader where its last epoch ended and truncates there, instead of at its own high watermark.',
@@ -32,8 +30,6 @@ export const epochRules: readonly Comparison[] = [
   ruleOf(answerWithoutEpoch, {
     id: 'epoch-in-the-answer',
     changes: ['KIP-279'],
-    since: '2.0',
-    version: '2.0',
     title: 'The OffsetForLeaderEpoch response includes the epoch',
     summary:
       'When a follower asks where an epoch ended, the leader returns both an offset and the epoch that the offset belongs to. If the follower does not have that epoch, it asks again about an earlier one.',
@@ -65,8 +61,6 @@ export const epochRules: readonly Comparison[] = [
     {
       id: 'epoch-before-its-records',
       changes: ['KAFKA-7415'],
-      since: '2.0',
-      version: '2.0.1',
       title: 'A new leader records its epoch before the first write',
       summary:
         'A new leader immediately records the offset at which its epoch starts. Previously, a leader had no entry for an epoch without records, so it could not tell a follower where that epoch ended.',
@@ -84,8 +78,6 @@ export const epochRules: readonly Comparison[] = [
   ruleOf(fetchWithoutEpoch, {
     id: 'epoch-in-the-fetch',
     changes: ['KIP-320'],
-    since: '2.7',
-    version: '2.1',
     title: 'Fetch requests carry the leader epoch',
     summary:
       'The leader rejects a fetch from any other leader epoch, with FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH.',
@@ -105,8 +97,6 @@ export const epochRules: readonly Comparison[] = [
   ruleOf(behindTheEpochStart, {
     id: 'reach-the-epoch-start',
     changes: ['KAFKA-7128'],
-    since: '2.7',
-    version: '2.1',
     title: 'A follower must reach the epoch’s start offset to join the ISR',
     summary:
       'A new leader’s high watermark can be out of date. To join the ISR, a follower must also have every record that the leader had when it was elected.',
@@ -124,8 +114,6 @@ export const epochRules: readonly Comparison[] = [
   ruleOf(deadFollower, {
     id: 'no-epoch-for-a-shrink',
     changes: ['KAFKA-15021'],
-    since: '3.6',
-    version: '3.6',
     title: 'An ISR shrink does not increase the leader epoch',
     summary:
       'When the controller removed a dead follower, it used to increase the leader epoch even though the leader had not changed. Now only the partition epoch increases.',
@@ -142,8 +130,6 @@ export const epochRules: readonly Comparison[] = [
   ruleOf(lateAnswer, {
     id: 'stale-answers',
     changes: ['KAFKA-18723', 'KAFKA-18991'],
-    since: '4.0',
-    version: '3.9.1',
     title: 'Followers ignore fetch responses from an earlier epoch',
     summary:
       'A follower discards the response to a fetch that it sent in an earlier leader epoch. It also skips batches from a later epoch than its fetch. Both fixes are in Kafka 3.9.1 and 4.0.1.',
@@ -164,8 +150,6 @@ export const epochRules: readonly Comparison[] = [
 export const divergenceAfterTwoCrashes: Comparison = ruleOf(twoCrashes, {
   id: 'two-crashes',
   changes: ['KIP-101'],
-  since: '0.11',
-  version: '0.11',
   title: 'Leader epochs keep logs identical after two crashes',
   summary:
     'Both brokers lose power, and the one that lost “m2” leads first and writes “m3” at that offset. No rule can save “m2”. The question is whether the other broker notices that its log has diverged.',

@@ -1,4 +1,4 @@
-import { GENERATION_NAMES } from '#models/kafka/versions';
+import { versionRank } from '#models/kafka/versions';
 import type { Comparison } from '#lessons/comparison';
 import { divergenceAfterTwoCrashes, epochRules } from './epochs';
 import { isrAndElectionRules } from './isr-and-elections';
@@ -7,9 +7,9 @@ import { recorded } from './recorded';
 /** What real clusters did, first: in the order of the page. */
 export const recordedComparisons: readonly Comparison[] = recorded;
 
-/** What each proposal and issue changed, by generation. */
-export const ruleComparisons: readonly Comparison[] = GENERATION_NAMES.flatMap((generation) =>
-  [...epochRules, ...isrAndElectionRules].filter(({ since }) => since === generation),
+/** What each proposal and issue changed, oldest first. */
+export const ruleComparisons: readonly Comparison[] = [...epochRules, ...isrAndElectionRules].sort(
+  (one, other) => versionRank(`${one.since}.0`) - versionRank(`${other.since}.0`),
 );
 
 /** All of them. */

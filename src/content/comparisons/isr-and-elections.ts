@@ -1,4 +1,4 @@
-import { GENERATIONS } from '#models/kafka/versions';
+import { rulesOf } from '#models/kafka/versions';
 import { type Comparison, timed } from '#lessons/comparison';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import unconfirmedShrink from '../scenarios/kafka/unconfirmed-shrink.md';
@@ -9,7 +9,7 @@ import lastReplica from '../scenarios/kafka/last-replica-standing.md';
 import fencedLeader from '../scenarios/kafka/fenced-last-known-leader.md';
 import { ruleOf } from './rules';
 
-const KAFKA_4_0 = GENERATIONS['4.0'];
+const KAFKA_4_0 = rulesOf('4.0');
 
 /** Changes to how replicas join the ISR, when records are committed and who can be elected. */
 export const isrAndElectionRules: readonly Comparison[] = [
@@ -17,7 +17,6 @@ export const isrAndElectionRules: readonly Comparison[] = [
     id: 'confirmed-isr',
     changes: ['KIP-497'],
     since: '2.7',
-    version: '2.7',
     title: 'An ISR shrink takes effect only after it is confirmed',
     summary:
       'The leader sends AlterPartition (originally AlterIsr) and uses the larger ISR until the controller responds. Earlier leaders wrote to ZooKeeper and waited, so no release ever acted on an unconfirmed shrink.',
@@ -36,8 +35,6 @@ export const isrAndElectionRules: readonly Comparison[] = [
   ruleOf(fencedInTheIsr, {
     id: 'no-fenced-members',
     changes: ['KIP-841'],
-    since: '3.6',
-    version: '3.3',
     title: 'Brokers that are fenced or shutting down cannot join the ISR',
     summary:
       'The leader does not propose such a broker for the ISR, and the controller rejects any proposal that adds one.',
@@ -54,8 +51,6 @@ export const isrAndElectionRules: readonly Comparison[] = [
   ruleOf(earlierStart, {
     id: 'broker-epochs',
     changes: ['KIP-903'],
-    since: '3.6',
-    version: '3.5',
     title: 'A fetch with a stale broker epoch cannot expand the ISR',
     summary:
       'Fetch and AlterPartition requests carry the broker epoch, which changes on every restart. A fetch that was sent before a restart says nothing about what is in the broker’s log now.',
@@ -72,8 +67,6 @@ export const isrAndElectionRules: readonly Comparison[] = [
   ruleOf(committedByOne, {
     id: 'strict-minimum',
     changes: ['KAFKA-15583', 'KIP-966'],
-    since: '3.7',
-    version: '3.7',
     title: 'The high watermark stops while the ISR is below min.insync.replicas',
     summary:
       'Every committed record has at least min.insync.replicas copies. Eligible leader replicas (KIP-966) depend on this guarantee.',
@@ -90,8 +83,7 @@ export const isrAndElectionRules: readonly Comparison[] = [
   {
     id: 'unclean-setting',
     changes: ['KAFKA-12670'],
-    since: '4.0',
-    version: '3.9',
+    since: '3.9',
     title: 'The KRaft controller honours unclean.leader.election.enable',
     summary:
       'With unclean.leader.election.enable=true, a ZooKeeper cluster automatically elected a live replica. Early KRaft controllers ran an unclean election only when an operator requested one.',
@@ -125,8 +117,6 @@ export const isrAndElectionRules: readonly Comparison[] = [
   ruleOf(lastReplica, {
     id: 'eligible-leader-replicas',
     changes: ['KIP-966'],
-    since: '4.4',
-    version: '4.1',
     title: 'The controller tracks eligible leader replicas',
     summary:
       'A replica whose removal leaves the ISR below min.insync.replicas still has every committed record, so it can be elected. The feature is off by default in Kafka 4.0 and on for new clusters from 4.1.',
@@ -143,8 +133,6 @@ export const isrAndElectionRules: readonly Comparison[] = [
   ruleOf(fencedLeader, {
     id: 'last-known-leader-alive',
     changes: ['KAFKA-19522'],
-    since: '4.4',
-    version: '4.1',
     title: 'The last known leader must be alive',
     summary:
       'When the ISR and the ELR are both empty, the controller waits until the last known leader is unfenced before electing it.',

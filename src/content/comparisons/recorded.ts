@@ -1,6 +1,6 @@
 import type { Command } from '#core/command';
 import type { BrokerId, Ms } from '#core/ids';
-import { GENERATIONS } from '#models/kafka/versions';
+import { rulesOf } from '#models/kafka/versions';
 import { timed, type Comparison } from '#lessons/comparison';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import lostRecord from '../scenarios/kafka/truncation-to-high-watermark.md';
@@ -21,7 +21,6 @@ export const recorded: readonly Comparison[] = [
     id: 'lost-record',
     changes: ['KIP-101'],
     since: '0.11',
-    version: null,
     title: 'A record that all three replicas had is lost',
     summary:
       'Two leaders fail in a row. In Kafka 0.10, a follower of the second leader truncates its log to its own, outdated high watermark and is then elected.',
@@ -34,7 +33,7 @@ export const recorded: readonly Comparison[] = [
     commands: lostRecord.steps.map(({ command }) => command),
     before: {
       name: '0.10',
-      behaviour: GENERATIONS['0.10'],
+      behaviour: rulesOf('0.10'),
       outcome:
         '“m1” is lost, although it was acknowledged with acks=all. Broker 1 still has “m1” at the offset where the others have “n1”, yet all three brokers are in the ISR.',
       expect: {
@@ -45,7 +44,7 @@ export const recorded: readonly Comparison[] = [
     },
     after: {
       name: '0.11',
-      behaviour: GENERATIONS['0.11'],
+      behaviour: rulesOf('0.11'),
       outcome:
         '“m1” survives. The follower asks the leader where its last epoch ended and truncates nothing.',
       expect: {
@@ -59,7 +58,6 @@ export const recorded: readonly Comparison[] = [
     id: 'diverged',
     changes: ['KIP-279'],
     since: '2.0',
-    version: null,
     title: 'Three in-sync replicas diverge permanently',
     summary:
       'Three successive leaders each write records that are not replicated. In Kafka 1.1, the leader’s response has an offset but no epoch, so a follower truncates too little and keeps a divergent record.',
@@ -92,7 +90,7 @@ export const recorded: readonly Comparison[] = [
     ),
     before: {
       name: '0.11 to 1.1',
-      behaviour: GENERATIONS['0.11'],
+      behaviour: rulesOf('0.11'),
       outcome:
         'Broker 3 has “y0” where the others have “x0”. Broker 3 is in the ISR and all three logs have the same length, so the divergence is never detected.',
       expect: {
@@ -106,7 +104,7 @@ export const recorded: readonly Comparison[] = [
     },
     after: {
       name: '2.0',
-      behaviour: GENERATIONS['2.0'],
+      behaviour: rulesOf('2.0'),
       outcome:
         'The response includes the epoch. Broker 3 truncates to the point of divergence, and all three logs match.',
       expect: {
@@ -123,7 +121,6 @@ export const recorded: readonly Comparison[] = [
     id: 'which-error',
     changes: ['KAFKA-15583', 'KIP-966'],
     since: '3.7',
-    version: '3.7',
     title: 'The error for a waiting write when the ISR falls below min.insync.replicas',
     summary:
       'Both followers leave the ISR while an acks=all write is waiting. Up to Kafka 3.6, the write failed immediately with NOT_ENOUGH_REPLICAS_AFTER_APPEND, and consumers could read the record.',
@@ -149,7 +146,7 @@ export const recorded: readonly Comparison[] = [
     ),
     before: {
       name: '3.6',
-      behaviour: GENERATIONS['3.6'],
+      behaviour: rulesOf('3.6'),
       outcome:
         'The write fails with NOT_ENOUGH_REPLICAS_AFTER_APPEND as soon as the ISR is {1}. The high watermark advances with only one copy, and a consumer reads “b0”.',
       expect: {
@@ -160,7 +157,7 @@ export const recorded: readonly Comparison[] = [
     },
     after: {
       name: '4.0',
-      behaviour: GENERATIONS['4.0'],
+      behaviour: rulesOf('4.0'),
       outcome:
         'The high watermark does not advance, and the write fails with REQUEST_TIMED_OUT after 12 s. Consumers cannot read “b0” until a replica returns.',
       expect: { isr: [1], highWatermark: 1, requests: { 7: 'REQUEST_TIMED_OUT' } },
@@ -170,7 +167,6 @@ export const recorded: readonly Comparison[] = [
     id: 'visible-below-minimum',
     changes: ['KAFKA-15583', 'KIP-966'],
     since: '3.7',
-    version: '3.7',
     title: 'Whether consumers see an acks=1 record below min.insync.replicas',
     summary:
       'Both followers are down, and min.insync.replicas is 2. The leader acknowledges an acks=1 write in every version. Since Kafka 3.7, consumers cannot read the record until it has a second copy.',
@@ -189,13 +185,13 @@ export const recorded: readonly Comparison[] = [
     ),
     before: {
       name: '3.6',
-      behaviour: GENERATIONS['3.6'],
+      behaviour: rulesOf('3.6'),
       outcome: 'A consumer reads “b0”, which has only one copy.',
       expect: { isr: [1], highWatermark: 2, readValues: ['a0', 'b0'], promises: { lost: 0 } },
     },
     after: {
       name: '4.0',
-      behaviour: GENERATIONS['4.0'],
+      behaviour: rulesOf('4.0'),
       outcome: '“b0” is stored and acknowledged, but the consumer cannot read it.',
       expect: { isr: [1], highWatermark: 1, readValues: ['a0'], promises: { lost: 0 } },
     },
@@ -203,8 +199,7 @@ export const recorded: readonly Comparison[] = [
   {
     id: 'dead-leader',
     changes: ['KAFKA-19522'],
-    since: '4.4',
-    version: '4.1',
+    since: '4.1',
     title: 'A dead broker is elected',
     summary:
       'Every broker has gone down, and the ELR is empty. Kafka 4.0 then elects the last known leader, even if that broker is not running.',
@@ -226,13 +221,13 @@ export const recorded: readonly Comparison[] = [
     ),
     before: {
       name: '4.0 with KIP-966 enabled',
-      behaviour: { ...GENERATIONS['4.0'], eligibleLeaderReplicas: true },
+      behaviour: { ...rulesOf('4.0'), eligibleLeaderReplicas: true },
       outcome: 'Broker 1 is the leader even though it is down, so no broker serves the partition.',
       expect: { leader: 1, isr: [1], fenced: [1, 3] },
     },
     after: {
       name: '4.4',
-      behaviour: GENERATIONS['4.4'],
+      behaviour: rulesOf('4.4'),
       outcome:
         'The partition has no leader. The controller waits for the last known leader to return.',
       expect: { leader: null, isr: [], fenced: [1, 3] },
@@ -242,7 +237,6 @@ export const recorded: readonly Comparison[] = [
     id: 'paused-leader',
     changes: [],
     since: null,
-    version: null,
     title: 'In every version, a paused leader can lose an acks=1 write',
     summary:
       'Broker 1 is paused with an acks=1 write queued, and another broker is elected. When broker 1 resumes, it appends and acknowledges the write before it learns about the new leader. It then truncates the record.',
@@ -268,13 +262,13 @@ export const recorded: readonly Comparison[] = [
     ),
     before: {
       name: '0.11',
-      behaviour: GENERATIONS['0.11'],
+      behaviour: rulesOf('0.11'),
       outcome: '“x0” is acknowledged and lost.',
       expect: { leader: 2, values: { 1: ['a0', 'b0'] }, promises: { acknowledged: 2, lost: 1 } },
     },
     after: {
       name: '4.4',
-      behaviour: GENERATIONS['4.4'],
+      behaviour: rulesOf('4.4'),
       outcome: '“x0” is acknowledged and lost. Only acks=all prevents this.',
       expect: { leader: 2, values: { 1: ['a0', 'b0'] }, promises: { acknowledged: 2, lost: 1 } },
     },

@@ -1,6 +1,6 @@
 import type { KafkaBehaviour } from '#models/kafka/config-schema';
 import { KAFKA_4_4 } from '#models/kafka/defaults';
-import type { GenerationName } from '#models/kafka/versions';
+import { releaseThatChanged } from '#models/kafka/versions';
 import type { Comparison, Side } from '#lessons/comparison';
 import type { Scenario } from '#lessons/scenario';
 
@@ -8,8 +8,8 @@ import type { Scenario } from '#lessons/scenario';
 interface RuleWords {
   readonly id: string;
   readonly changes: readonly string[];
-  readonly since: GenerationName;
-  readonly version: string;
+  /** By default, the release that changed the rule. */
+  readonly since?: string;
   readonly title: string;
   readonly summary: string;
   /** The behaviour switch that the `before` side inverts. */
@@ -26,12 +26,12 @@ export function ruleOf(
   scenario: Pick<Scenario, 'config' | 'steps'> & { readonly id: string | null },
   words: RuleWords,
 ): Comparison {
-  const { id, changes, since, version, title, summary, rule, before, after, commandCount } = words;
+  const { id, changes, title, summary, rule, before, after, commandCount } = words;
+  const { since = releaseThatChanged(rule) } = words;
   return {
     id,
     changes,
     since,
-    version,
     title,
     summary,
     recordings: [],
@@ -39,10 +39,10 @@ export function ruleOf(
     config: scenario.config,
     commands: scenario.steps.slice(0, commandCount).map(({ command }) => command),
     before: {
-      name: `before ${version}`,
+      name: `before ${since}`,
       behaviour: { ...KAFKA_4_4, [rule]: !KAFKA_4_4[rule] },
       ...before,
     },
-    after: { name: `since ${version}`, behaviour: KAFKA_4_4, ...after },
+    after: { name: `since ${since}`, behaviour: KAFKA_4_4, ...after },
   };
 }

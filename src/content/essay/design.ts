@@ -1,7 +1,7 @@
 /** The seven decisions of the essay, and the cluster that each combination of them makes. */
 import t from '#texts/designs';
 import type { KafkaConfig } from '#models/kafka/config-schema';
-import { KAFKA_4_4, newRunSettings } from '#models/kafka/defaults';
+import { KAFKA_4_4 } from '#models/kafka/defaults';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Links name these values, in this order. */
@@ -71,7 +71,9 @@ export function clusterOf(design: Design): KafkaConfig {
     minIsr: Number(design.minIsr),
     ...(design.lagMs !== undefined && { lagMs: design.lagMs }),
     kafka: {
-      ...newRunSettings(brokers),
+      autoLeaderRebalance: true,
+      startAtRest: true,
+      orderedConnections: true,
       ...(design.zones !== undefined && { zones: design.zones }),
       ...(design.voters !== undefined && {
         voters: Array.from({ length: design.voters }, () => ({ zone: 'A' })),

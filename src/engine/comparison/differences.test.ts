@@ -3,7 +3,7 @@ import type { Command } from '#core/command';
 import type { KafkaSettings } from '#models/kafka/config-schema';
 import { kafka } from '#models/kafka/model';
 import { kafkaCluster } from '#models/kafka/scenario-config';
-import { GENERATIONS } from '#models/kafka/versions';
+import { rulesOf } from '#models/kafka/versions';
 import { openTrackOf, type TrackHandle } from '../track-handle';
 import { alignByTime, positionAt } from './axis';
 import { findingDifferences } from './differences';
@@ -84,8 +84,8 @@ describe('differences', () => {
 
   test('begin where one version advances the high watermark, and go on to what a consumer reads', () => {
     const { stops, opensAt } = compare(
-      run({ behaviour: GENERATIONS['3.6'] }),
-      run({ behaviour: GENERATIONS['4.0'] }),
+      run({ behaviour: rulesOf('3.6') }),
+      run({ behaviour: rulesOf('4.0') }),
     );
     expect(opensAt).toBe(stops[0]?.at);
     expect(stops.flatMap(({ differences }) => differences)).toMatchObject([

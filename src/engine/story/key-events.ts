@@ -70,6 +70,8 @@ function kindOf(event: SimulationEvent, importance: Importance): Found['kind'] |
   if (importance < IMPORTANCE.metadata) return null;
   if (event.type === 'LogTruncated') return 'truncation';
   if (event.type === 'RecordMisplaced') return 'duplicate';
+  // With acks=0, the write does not fail. The loss is a key event of its partition.
+  if (event.type === 'ProduceAbandoned' && event.lostValues !== undefined) return null;
   // An operator's election concerns every partition, and most need none.
   if (event.type === 'ElectionAnswered' && event.partition !== undefined)
     return event.error === null || event.error === 'ELECTION_NOT_NEEDED' ? null : 'failure';

@@ -7,6 +7,7 @@ import { modelOf } from '#models/index';
 import { initialClients } from '#models/kafka/client-schemas';
 import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '#models/kafka/commands/client-settings';
 import { configSchema } from '#models/kafka/config-schema';
+import { settingsOf } from '#models/kafka/defaults';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import { KAFKA_NAMES, kafkaNameOf } from '../config-shorthand';
 import { isObject, type Fields } from '../json';
@@ -26,6 +27,20 @@ import { fieldOfNode, type Node, type Reading } from './yaml';
  * change, because links and stored branches depend on the runs of documents that name them.
  */
 export const BASES: ReadonlyMap<string, { modelId: string; config: ClusterConfig }> = new Map([
+  [
+    'kafka/3',
+    {
+      modelId: 'kafka',
+      config: kafkaCluster({
+        kafka: {
+          autoLeaderRebalance: true,
+          startAtRest: true,
+          orderedConnections: true,
+          exactLogStart: true,
+        },
+      }),
+    },
+  ],
   [
     'kafka/2',
     {
@@ -60,7 +75,7 @@ const CLIENTS = ['producers', 'consumers'] as const;
 /** The names of each part of a configuration, by its path. `startMs` is in two, and means the first. */
 const PARTS = new Map<string, readonly string[]>([
   ['config', COMMON],
-  ['config.kafka', [...Object.keys(KAFKA), ...KAFKA_NAMES, ...FACTOR, 'version']],
+  ['config.kafka', [...Object.keys(KAFKA), ...KAFKA_NAMES, ...FACTOR]],
   ['config.kafka.behaviour', Object.keys(KAFKA.behaviour.entries)],
   ['config.clients', CLIENTS],
 ]);
@@ -166,15 +181,17 @@ function unknownSetting(given: string, known: readonly string[], isKafka: boolea
 
 /** The fewest settings that give a configuration, with their base. Null if no base leads to it. */
 export function fewestSettings(modelId: string, config: ClusterConfig): Fields | null {
+  const { version } = settingsOf(config);
+  const named = version === undefined ? {} : { kafka: version };
   const spellings = [...BASES].flatMap(([base, frozen]) => {
     if (frozen.modelId !== modelId) return [];
     const from = readConfig(
       modelOf(modelId),
-      { brokers: config.brokers, ...(modelId === 'kafka' && { kafka: {} }) },
+      { brokers: config.brokers, ...(modelId === 'kafka' && { kafka: {} }), ...named },
       frozen.config,
     );
     const differences = differencesOf({ ...from, brokers: frozen.config.brokers }, config);
-    return differences === null ? [] : [{ base, ...differences }];
+    return differences === null ? [] : [{ base, ...named, ...differences }];
   });
   return (
     spellings.sort((one, other) => Object.keys(one).length - Object.keys(other).length)[0] ?? null

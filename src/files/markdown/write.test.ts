@@ -158,9 +158,12 @@ describe('a random lesson reads back the same', () => {
     // A topic's schema depends on its value, so only the built-in scenarios have topics.
     const settings = without(configSchema.entries.kafka.wrapped.entries, 'topics');
     const changes = fc.record(
-      Object.fromEntries(
-        Object.entries(settings).map(([name, schema]) => [name, arbitraryOf(schema)]),
-      ),
+      {
+        ...Object.fromEntries(
+          Object.entries(settings).map(([name, schema]) => [name, arbitraryOf(schema)]),
+        ),
+        version: fc.constantFrom('0.10', '3.0', '3.4', '3.9.0', '4.2'),
+      },
       { requiredKeys: [] },
     );
     const defaults = fc.constantFrom(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { GENERATIONS } from '../kafka/versions';
+import { rulesOf } from '../kafka/versions';
 import { configForm as kafkaForm } from '../kafka/config-form';
 import { kafkaDefinition } from '../kafka/definition';
 import { configForm as miniKafkaForm } from '../minikafka/config-form';
@@ -53,7 +53,7 @@ describe('a Kafka configuration', () => {
           linkMs: 7,
           showRoutine: true,
           metadataMs: [5, 9, 40],
-          behaviour: GENERATIONS['3.6'],
+          behaviour: rulesOf('3.6'),
         },
       },
     });

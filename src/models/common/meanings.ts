@@ -40,7 +40,7 @@ export const SHARED = {
   ProduceFailed: { importance: IMPORTANCE.failure, mark: 'unknown', subject: ['produce'] },
   ProduceAbandoned: {
     importance: IMPORTANCE.failure,
-    mark: 'unknown',
+    mark: ({ lostValues }) => (lostValues === undefined ? 'unknown' : 'unanswered'),
     subject: ['producer'],
     sentence: abandonedSentence,
   },

@@ -1,3 +1,4 @@
+import type { Draft } from '#core/draft';
 import type { BrokerId } from '#core/ids';
 import type { FieldProblem, FieldValues } from '../common/command-definition';
 import {
@@ -10,14 +11,23 @@ import {
   type ConfigField,
   type ConfigForm,
 } from '../common/config-form';
-import type { KafkaBehaviour, KafkaConfig, KafkaSettings } from './config-schema';
+import type { KafkaConfig, KafkaSettings } from './config-schema';
 import { kafkaDefaults, settingsOf } from './defaults';
 import { logDirsField, parseLogDirs } from './disks/log-dirs-form';
+import checks from '#texts/config-checks';
 import t from '#texts/kafka-config';
 import replicaCommands from '#texts/replica-commands';
 import { partitionCountOf, replicationFactorOf } from './topics/topic-setup';
 import { parseTopics, topicFields, withTopicSettings } from './topics/topics-form';
-import { GENERATIONS } from './versions';
+import {
+  isKnownVersion,
+  KAFKA_VERSIONS,
+  nearestVersion,
+  parseVersion,
+  rulesOf,
+  versionOf,
+  versionSettings,
+} from './versions';
 import { parsePlacement, placementFields } from './zones/placement-form';
 
 export const configForm: ConfigForm<KafkaConfig> = {
@@ -90,20 +100,28 @@ const SWITCH = [
 /** The ELR as it is in the chosen version. */
 const asUsual = () => ({ value: '', label: t().versionDefault });
 
-function isUsual(behaviour: KafkaBehaviour, generation: string | null): boolean {
-  const usual = Object.entries(GENERATIONS).find(([name]) => name === generation)?.[1];
-  return usual?.eligibleLeaderReplicas === behaviour.eligibleLeaderReplicas;
+const MIXED = 'mixed';
+
+/** The version whose rules a run has, or {@link MIXED}. The ELR is a setting of its own. */
+function chosenVersion({ behaviour, ...settings }: KafkaSettings): string {
+  const named = [behaviour.eligibleLeaderReplicas, !behaviour.eligibleLeaderReplicas].map(
+    (eligibleLeaderReplicas) =>
+      versionOf({ ...settings, behaviour: { ...behaviour, eligibleLeaderReplicas } }),
+  );
+  return named.find(({ changedRules }) => changedRules === 0)?.version ?? MIXED;
 }
 
-/** The name of the version in which Kafka behaved so; null for a mixture. The ELR is a setting of its own. */
-function generationOf(behaviour: KafkaBehaviour): string | null {
-  const key = (one: KafkaBehaviour): string =>
-    Object.entries({ ...one, eligibleLeaderReplicas: false })
-      .flatMap(([name, isOn]) => (isOn ? [name] : []))
-      .sort()
-      .join();
-  const known = Object.entries(GENERATIONS).find(([, one]) => key(one) === key(behaviour));
-  return known?.[0] ?? null;
+/** The settings with the rules of the version that was chosen. They stay as they are if that is their own version. */
+function withVersion(settings: KafkaSettings, typed: string): KafkaSettings | FieldProblem {
+  if (typed === MIXED || typed === chosenVersion(settings)) return settings;
+  const version = parseVersion(typed);
+  if (version === null || !isKnownVersion(version)) {
+    const nearest = nearestVersion(version ?? '99');
+    return { field: 'generation', reason: checks().unknownVersion(typed, nearest) };
+  }
+  const unnamed: Draft<KafkaSettings> = { ...settings };
+  delete unnamed.version;
+  return { ...unnamed, ...versionSettings(version) };
 }
 
 /** The inputs of Kafka's own settings, filled with `config`. */
@@ -111,8 +129,10 @@ function settingsFields(
   config: KafkaSettings,
   brokers: readonly BrokerId[],
 ): readonly ConfigField[] {
-  const generation = generationOf(config.behaviour);
-  const names = Object.keys(GENERATIONS).sort((one, other) => Number(other) - Number(one));
+  const version = chosenVersion(config);
+  const hasUsualElr =
+    version !== MIXED &&
+    rulesOf(version).eligibleLeaderReplicas === config.behaviour.eligibleLeaderReplicas;
   const delays = kafkaDefaults(brokers).metadataMs.join(', ');
   const metadata = config.metadataMs.join(', ');
   const toggle = (name: string, label: string, of: { on: boolean; hint: string }): ConfigField => ({
@@ -152,22 +172,20 @@ function settingsFields(
     {
       name: 'generation',
       label: t().versionLabel,
-      start: generation ?? 'mixed',
+      start: version,
       hint: t().versionHint,
       group: '',
-      choices: [
-        ...names.map((name) => ({ value: name, label: name })),
-        ...(generation === null ? [{ value: 'mixed', label: t().mixedVersion }] : []),
-      ],
+      choices: [...new Set([...KAFKA_VERSIONS.toReversed(), version])].map((value) => ({
+        value,
+        label: value === MIXED ? t().mixedVersion : value,
+      })),
     },
     {
       ...toggle('behaviour.eligibleLeaderReplicas', t().elrLabel, {
         on: config.behaviour.eligibleLeaderReplicas,
         hint: t().elrHint,
       }),
-      start: isUsual(config.behaviour, generation)
-        ? asUsual().value
-        : String(config.behaviour.eligibleLeaderReplicas),
+      start: hasUsualElr ? asUsual().value : String(config.behaviour.eligibleLeaderReplicas),
       choices: [asUsual(), ...SWITCH],
     },
     ...placementFields(config, brokers),
@@ -234,9 +252,10 @@ function parseSettings(
     const value = values[`kafka.${name}`] ?? '';
     return value === '' ? otherwise : value === 'true';
   };
-  const { behaviour } = before;
-  const chosen = Object.entries(GENERATIONS).find(([name]) => name === values['generation']);
-  const version = chosen?.[1] ?? behaviour;
+  const typedVersion = values['generation'] ?? MIXED;
+  const versioned = withVersion(before, typedVersion);
+  if ('reason' in versioned) return { problem: versioned };
+  const usual = typedVersion === MIXED ? before.behaviour : rulesOf(typedVersion);
   const rebalanced = before.autoLeaderRebalance ?? false;
   const autoLeaderRebalance = isOn('autoLeaderRebalance', rebalanced);
   const wasOrdered = before.orderedConnections ?? false;
@@ -245,7 +264,7 @@ function parseSettings(
   const rackAwareReplicaSelector = isOn('rackAwareReplicaSelector', hadSelector);
   return {
     kafka: {
-      ...before,
+      ...versioned,
       ...numbers,
       ...(autoLeaderRebalance === rebalanced ? {} : { autoLeaderRebalance }),
       ...(rackAwareReplicaSelector === hadSelector ? {} : { rackAwareReplicaSelector }),
@@ -255,10 +274,10 @@ function parseSettings(
       uncleanLeaderElection: isOn('uncleanLeaderElection', before.uncleanLeaderElection),
       showRoutine: isOn('showRoutine', before.showRoutine),
       behaviour: {
-        ...version,
+        ...versioned.behaviour,
         eligibleLeaderReplicas: isOn(
           'behaviour.eligibleLeaderReplicas',
-          version.eligibleLeaderReplicas,
+          usual.eligibleLeaderReplicas,
         ),
       },
     },

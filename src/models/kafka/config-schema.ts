@@ -59,6 +59,8 @@ const behaviour = v.strictObject({
   uncappedMinIsr: v.exactOptional(v.boolean()),
   /** A new leader reports its high watermark as the latest offset even if it may be stale (before KIP-207). Off when absent. */
   staleLatestOffset: v.exactOptional(v.boolean()),
+  /** A fenced broker has no session, so its next incarnation registers at once (before 4.0). Off when absent. */
+  fencingEndsSession: v.exactOptional(v.boolean()),
 });
 
 /** Kafka's settings under Kafka's names, and the model's delays for what Kafka leaves to machine and network. Times are ms. */
@@ -108,6 +110,11 @@ const settings = v.strictObject({
    * `kafka` omits it.
    */
   orderedConnections: v.exactOptional(v.boolean()),
+  /**
+   * Records below the log start offset are gone, even inside a batch: a follower cannot fetch them (LS-6), and a
+   * simulated producer cannot lose them. Off if a complete `kafka` omits it.
+   */
+  exactLogStart: v.exactOptional(v.boolean()),
   /** replica.fetch.wait.max.ms. */
   replicaFetchWaitMaxMs: interval,
   /** replica.fetch.backoff.ms. */
@@ -140,6 +147,11 @@ const settings = v.strictObject({
   seed: whole(0),
   /** Heartbeats, empty fetches and other background traffic become frames too. */
   showRoutine: v.boolean(),
+  /**
+   * The Kafka version that the run is called after, such as `3.9` or `3.9.0`. It chooses the switches that a file omits
+   * from `behaviour`. Absent: 4.4.
+   */
+  version: v.exactOptional(text(8, 3)),
   /** Switches that restore single rules of older versions. */
   behaviour,
 });

@@ -47,6 +47,7 @@ export function copiedState(state: KafkaState, scope: PartitionIndex): Draft<Kaf
     links: state.links,
     clients: state.clients,
     topology: state.topology,
+    droppedRequests: state.droppedRequests,
   };
   return copy;
 }

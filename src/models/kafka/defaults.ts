@@ -62,6 +62,7 @@ export function newRunSettings(brokers: readonly BrokerId[]): KafkaSettings {
     autoLeaderRebalance: true,
     startAtRest: true,
     orderedConnections: true,
+    exactLogStart: true,
   };
 }
 

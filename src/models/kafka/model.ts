@@ -4,7 +4,7 @@ import { readerOf } from '#engine/meaning';
 import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';
-import { KAFKA_4_4, olderRules } from './defaults';
+import { settingsOf } from './defaults';
 import { whyNot, whyNotOf } from './explain/why-not';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
@@ -15,18 +15,17 @@ import { sentenceOfGroup } from './narration/several-partitions';
 import { Sim } from './sim';
 import type { KafkaState } from './state';
 import { scopedTo } from './topics/scope';
-import { releaseOf } from './versions';
+import { versionOf } from './versions';
 import { outline, view } from './view';
 import { assertWellFormed } from './well-formed';
 import { reasonForViolation } from './invariants/reasons';
 
-/** The release whose rules the run has, or else how many rules of 4.4 it switches back. */
-function titleOf({ kafka: own }: KafkaConfig): string {
-  const behaviour = own?.behaviour ?? KAFKA_4_4;
-  const release = releaseOf(behaviour);
-  if (release !== undefined) return `Apache Kafka ${release}`;
-  const older = olderRules(behaviour);
-  return `Kafka 4.4, ${older} older ${older === 1 ? 'rule' : 'rules'}`;
+function titleOf(config: KafkaConfig): string {
+  const settings = settingsOf(config);
+  const { version, changedRules } = versionOf(settings);
+  if (changedRules === 0) return `Apache Kafka ${version}`;
+  const kind = settings.version === undefined ? 'older' : 'changed';
+  return `Kafka ${version}, ${changedRules} ${kind} ${changedRules === 1 ? 'rule' : 'rules'}`;
 }
 
 /** Apache Kafka 4.4 (KRaft): processes, messages and timers on a virtual clock. */

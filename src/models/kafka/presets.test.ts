@@ -8,14 +8,14 @@ import { newRunSettings } from './defaults';
 import { kafkaDefinition } from './definition';
 import { kafkaCluster } from './scenario-config';
 import { clock, link, produce, Run } from './testing/play';
-import { GENERATION_NAMES, GENERATIONS, type GenerationName } from './versions';
+import { rulesOf, GENERATIONS, type Generation } from './versions';
 import { view } from './view';
 import { kafka } from './model';
 
 /** A new run of a Kafka version. */
-function newRun(version: GenerationName, settings: Partial<KafkaSettings> = {}, minIsr = 2): Run {
+function newRun(version: Generation, settings: Partial<KafkaSettings> = {}, minIsr = 2): Run {
   const kafka = { ...newRunSettings([1, 2, 3]), ...settings };
-  return new Run({ minIsr, kafka, behaviour: GENERATIONS[version] });
+  return new Run({ minIsr, kafka, behaviour: rulesOf(version) });
 }
 
 describe('OP-3: auto.leader.rebalance.enable', () => {
@@ -103,9 +103,8 @@ describe('TR-5: a truncation', () => {
   });
 });
 
-describe.each(GENERATION_NAMES)('a new run of Kafka %s', (version) => {
-  const isBefore = (other: GenerationName) =>
-    GENERATION_NAMES.indexOf(version) < GENERATION_NAMES.indexOf(other);
+describe.each(GENERATIONS)('a new run of Kafka %s', (version) => {
+  const isBefore = (other: Generation) => GENERATIONS.indexOf(version) < GENERATIONS.indexOf(other);
 
   it('caps min.insync.replicas at the number of replicas only since 3.7', () => {
     const run = newRun(version, { replicas: [1] }).then(produce('all', 'a'), clock(520));

@@ -740,8 +740,8 @@ export const kafkaRules = {
       },
       'RG-2': {
         statement:
-          'While the session of a broker’s previous incarnation is valid, the controller rejects a new one with DUPLICATE_BROKER_REGISTRATION. The broker retries at every heartbeat interval.',
-        sources: ['ClusterControlManager.registerBroker'],
+          'While the session of a broker’s previous incarnation is valid, the controller rejects a new one with DUPLICATE_BROKER_REGISTRATION. The broker retries at every heartbeat interval. Before Kafka 4.0, a fenced broker has no valid session, so a broker that shut down cleanly registers at once.',
+        sources: ['ClusterControlManager.registerBroker', 'BrokerHeartbeatManager.hasValidSession'],
       },
       'RG-3': {
         statement:
@@ -902,8 +902,11 @@ export const kafkaRules = {
       },
       'LS-6': {
         statement:
-          'If the leader has deleted the records that a follower needs next, the fetch fails with OFFSET_OUT_OF_RANGE. The follower looks up the leader’s log start offset, discards its own log and continues from there.',
-        sources: ['AbstractFetcherThread.fetchOffsetAndTruncate'],
+          'If the leader has deleted the records that a follower needs next, the fetch fails with OFFSET_OUT_OF_RANGE. The follower looks up the leader’s log start offset, discards its own log and continues from there. If that offset is inside a batch, the follower receives and stores the whole batch.',
+        sources: [
+          'AbstractFetcherThread.fetchOffsetAndTruncate',
+          'Partition.appendRecordsToFollowerOrFutureReplica',
+        ],
       },
       'LS-7': {
         statement:

@@ -346,7 +346,10 @@ export class Sim {
 
   private noteLoss(message: Message): void {
     this.tell(message, 'lost');
-    const { clients } = this.#state;
+    const { clients, droppedRequests = [] } = this.#state;
+    const { content } = message;
+    if (content.kind === 'Produce' && content.acks === '0' && content.client === undefined)
+      this.update({ droppedRequests: [...droppedRequests, content.request] });
     const gaps = gapsAfterLoss(this.#state, message);
     if (clients !== undefined && gaps !== null)
       this.update({ clients: changedClients(clients, { gaps }) });

@@ -37,6 +37,8 @@ export interface KafkaState {
   readonly clients?: ClientsState | undefined;
   /** Absent unless the configuration has zones or voters. */
   readonly topology?: Topology | undefined;
+  /** The hand-made produce requests with acks=0 that never reached a broker. No rule reads them. */
+  readonly droppedRequests?: readonly CommandNumber[] | undefined;
 }
 
 /** The controller: what it registered, and what only it remembers of the brokers' sessions. */

@@ -1,133 +1,197 @@
-import type { KafkaBehaviour } from './config-schema';
-import { KAFKA_4_4 } from './defaults';
+/** Which rules each version of Kafka has. The simulator, the check and the log reader all ask {@link rulesOf}. */
+import type { KafkaBehaviour, KafkaSettings } from './config-schema';
 
-/** Versions of Kafka whose replication differs in what {@link KafkaBehaviour} can switch, oldest first. */
-export const GENERATION_NAMES = ['0.10', '0.11', '2.0', '2.7', '3.6', '3.7', '4.0', '4.4'] as const;
+export type Rule = keyof KafkaBehaviour;
 
-/** Name of a generation: the version that it is. */
-export type GenerationName = (typeof GENERATION_NAMES)[number];
-
-/**
- * No leader epochs: followers truncate to their own high watermark. A leader applied an ISR shrink only after its
- * ZooKeeper write had succeeded, which the maximal ISR reproduces.
- */
-const KAFKA_0_10: KafkaBehaviour = {
-  truncateByHighWatermark: true,
-  epochInReply: false,
-  fetchEpochCheck: false,
-  maximalIsr: true,
-  brokerEpochCheck: false,
-  eligibilityCheck: false,
-  strictMinIsr: false,
-  eligibleLeaderReplicas: false,
-  lastKnownLeaderAlive: false,
-  staleFetchGuard: false,
-  epochStartCheck: false,
-  uncleanElectionSetting: true,
-  epochEntryAtElection: false,
-  epochBumpOnShrink: true,
-  uncappedMinIsr: true,
-  staleLatestOffset: true,
+/** A switch is on from the release `since`, or else before the release `until`. */
+type RuleHistory = ({ readonly since: string } | { readonly until: string }) & {
+  /** A later release that came out before the fix. */
+  readonly except?: string;
+  /** The switch's value in a cluster with ZooKeeper, whatever its version. */
+  readonly withZooKeeper?: boolean;
 };
 
-/** KIP-101: followers ask where their epoch ended. The answer is an offset only. */
-const KAFKA_0_11: KafkaBehaviour = { ...KAFKA_0_10, truncateByHighWatermark: false };
-
-/** KIP-279: the answer names the epoch too. KAFKA-7415: an epoch has its entry before its first record. */
-const KAFKA_2_0: KafkaBehaviour = {
-  ...KAFKA_0_11,
-  epochInReply: true,
-  epochEntryAtElection: true,
+/** The release that changed each rule, with the place in Kafka's source that shows the change. */
+const HISTORY: Readonly<Record<Rule, RuleHistory>> = {
+  // KIP-101: ReplicaFetcherThread sends OffsetsForLeaderEpoch.
+  truncateByHighWatermark: { until: '0.11' },
+  // KIP-279: AbstractFetcherThread.getOffsetTruncationState.
+  epochInReply: { since: '2.0' },
+  // KIP-320: Partition returns FENCED_LEADER_EPOCH.
+  fetchEpochCheck: { since: '2.1' },
+  // Before KIP-497 (2.7), a leader applied a shrink only after its ZooKeeper write, which has the same effect.
+  maximalIsr: { since: '0.10' },
+  // KIP-903: Partition.isBrokerEpochIsrEligible.
+  brokerEpochCheck: { since: '3.5', withZooKeeper: false },
+  // KIP-841: Partition.isReplicaIsrEligible.
+  eligibilityCheck: { since: '3.3' },
+  // KAFKA-15583: Partition.maybeIncrementLeaderHW.
+  strictMinIsr: { since: '3.7' },
+  // KIP-966: EligibleLeaderReplicasVersion.ELRV_1 is the default of a new cluster.
+  eligibleLeaderReplicas: { since: '4.1' },
+  // KAFKA-19522: PartitionChangeBuilder.canElectLastKnownLeader.
+  lastKnownLeaderAlive: { since: '4.1' },
+  // KAFKA-18723 and KAFKA-18991: AbstractFetcherThread.processFetchRequest.
+  staleFetchGuard: { since: '3.9.1', except: '4.0.0' },
+  // KAFKA-7128: Partition.maybeExpandIsr reads leaderEpochStartOffsetOpt.
+  epochStartCheck: { since: '2.0.1' },
+  // KAFKA-12670: ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic.
+  uncleanElectionSetting: { since: '3.9', withZooKeeper: true },
+  // KAFKA-7415: Partition.makeLeader assigns the epoch in the cache.
+  epochEntryAtElection: { since: '2.0.1' },
+  // KAFKA-15021: PartitionChangeBuilder.triggerLeaderEpochBumpIfNeeded.
+  epochBumpOnShrink: { until: '3.6', withZooKeeper: true },
+  // KAFKA-15583: Partition.effectiveMinIsr.
+  uncappedMinIsr: { until: '3.7' },
+  // KIP-207: Partition.fetchOffsetForTimestamp returns OFFSET_NOT_AVAILABLE.
+  staleLatestOffset: { until: '2.2' },
+  // BrokerHeartbeatManager.hasValidSession is false for a fenced broker, until BrokerHeartbeatTracker takes over.
+  fencingEndsSession: { until: '4.0' },
 };
 
-/**
- * KIP-320 (2.1): fetches carry the leader epoch. KAFKA-7128 (2.0.1): a follower joining the ISR must reach the start of
- * the epoch. KIP-207 (2.2): a new leader responds with OFFSET_NOT_AVAILABLE. The cluster still had ZooKeeper, so this
- * generation shows its replication rules on today's controller.
- */
-const KAFKA_2_7: KafkaBehaviour = {
-  ...KAFKA_2_0,
-  fetchEpochCheck: true,
-  epochStartCheck: true,
-  staleLatestOffset: false,
-};
+const RULES = Object.keys(HISTORY) as Rule[];
+
+/** These switches are left out while they are off, so that a configuration of Kafka 4.4 has none of them. */
+const OPTIONAL_RULES: readonly Rule[] = [
+  'uncappedMinIsr',
+  'staleLatestOffset',
+  'fencingEndsSession',
+];
+
+const minors = (major: number, last: number) =>
+  Array.from({ length: last + 1 }, (_, minor) => `${major}.${minor}`);
+
+export const NEWEST_VERSION = '4.4';
+
+/** The major and minor versions whose rules are known, oldest first. */
+export const KAFKA_VERSIONS: readonly string[] = [
+  '0.10',
+  '0.11',
+  ...minors(1, 1),
+  ...minors(2, 8),
+  ...minors(3, 9),
+  ...minors(4, 4),
+];
 
 /**
- * KIP-841 (3.3): no fenced or stopping broker joins the ISR. KIP-903 (3.5): nor one of an earlier start. KAFKA-15021
- * (3.6): a smaller ISR is no new epoch. The KRaft controller does not heed the unclean setting yet (KAFKA-12670;
- * recorded on 3.6.2).
+ * A few versions that stand for their time, oldest first. Short menus offer these, a run's log lines have the wording
+ * of one of them, and a run that names no version is called after one.
  */
-const KAFKA_3_6: KafkaBehaviour = {
-  ...KAFKA_2_7,
-  eligibilityCheck: true,
-  brokerEpochCheck: true,
-  epochBumpOnShrink: false,
-  uncleanElectionSetting: false,
-};
+export const GENERATIONS = ['0.10', '0.11', '2.0', '2.7', '3.6', '3.7', '4.0', '4.4'] as const;
+
+export type Generation = (typeof GENERATIONS)[number];
+
+/** What stores a cluster's metadata. `usual` is KRaft from 3.3, when that became ready for production, and ZooKeeper before. */
+const MODES = ['usual', 'zookeeper', 'unknown'] as const;
+
+export type MetadataMode = (typeof MODES)[number];
 
 /**
- * KAFKA-15583 (3.7): min.insync.replicas is capped at the number of replicas, and the high watermark does not advance
- * below it.
+ * The rules of a release such as `3.9.0`. A version such as `3.9` means its last patch release. If the mode is unknown,
+ * unclean.leader.election.enable counts, because ZooKeeper would heed it and lose records.
  */
-const KAFKA_3_7: KafkaBehaviour = { ...KAFKA_3_6, strictMinIsr: true, uncappedMinIsr: false };
+export function rulesOf(version: string, mode: MetadataMode = 'usual'): KafkaBehaviour {
+  const usesZooKeeper = mode === 'zookeeper' || !isAtLeast(version, '3.3');
+  const isOn = (rule: Rule): boolean => {
+    const history = HISTORY[rule];
+    if (rule === 'uncleanElectionSetting' && mode === 'unknown') return true;
+    if (usesZooKeeper && history.withZooKeeper !== undefined) return history.withZooKeeper;
+    if ('until' in history) return !isAtLeast(version, history.until);
+    return isAtLeast(version, history.since) && version !== history.except;
+  };
+  const stated = RULES.filter((rule) => isOn(rule) || !OPTIONAL_RULES.includes(rule));
+  return Object.fromEntries(stated.map((rule) => [rule, isOn(rule)])) as KafkaBehaviour;
+}
 
-/**
- * KAFKA-12670 (3.9): the controller heeds the unclean setting. KAFKA-18723 and 18991 (3.9.1, 4.0.1): stale fetch
- * responses are rejected. KIP-966 is there and off, as in a new cluster of 4.0; its last known leader may be dead.
- */
-const KAFKA_4_0: KafkaBehaviour = {
-  ...KAFKA_4_4,
-  eligibleLeaderReplicas: false,
-  lastKnownLeaderAlive: false,
-};
+/** The release in which a rule changed. */
+export function releaseThatChanged(rule: Rule): string {
+  const history = HISTORY[rule];
+  return 'until' in history ? history.until : history.since;
+}
 
-/**
- * The switches of each generation. From 4.1 on KIP-966 is on in new clusters, and a dead last
- * known leader is not elected (KAFKA-19522).
- */
-export const GENERATIONS: Readonly<Record<GenerationName, KafkaBehaviour>> = {
-  '0.10': KAFKA_0_10,
-  '0.11': KAFKA_0_11,
-  '2.0': KAFKA_2_0,
-  '2.7': KAFKA_2_7,
-  '3.6': KAFKA_3_6,
-  '3.7': KAFKA_3_7,
-  '4.0': KAFKA_4_0,
-  '4.4': KAFKA_4_4,
-};
+/** Orders versions. One without a patch number ranks as its last patch release. */
+export function versionRank(version: string): number {
+  const [major = 0, minor = 0, patch = 99] = version.split('.').map(Number);
+  return major * 10_000 + minor * 100 + patch;
+}
 
-/** The major and minor version of a release such as `3.7.1`. Null if the text is no version from 0.10 on. */
-export function kafkaVersionOf(release: string): string | null {
-  const match = /^v?(\d{1,2})(?:\.(\d{1,2}))?(?:\.\d+){0,2}$/.exec(release.trim());
+/** `first` is a release, so that `3.9` means 3.9.0 there. */
+export function isAtLeast(version: string, first: string): boolean {
+  return versionRank(version) >= versionRank(`${first}.0`);
+}
+
+/** The version in a text such as `v3.7.1` or `4`, whether or not its rules are known. Null if the text is no version. */
+export function parseVersion(text: string): string | null {
+  const match = /^v?(\d{1,2})(?:\.(\d{1,2}))?(?:\.(\d{1,2})(?:\.\d+)?)?$/.exec(text.trim());
   if (match === null) return null;
-  const [major, minor] = [Number(match[1]), Number(match[2] ?? 0)];
-  return major > 0 || minor >= 10 ? `${major}.${minor}` : null;
+  const [, major, minor = '0', patch] = match;
+  // Before 1.0, a release has four numbers, and no rule changed with the last two.
+  return [major, minor, ...(patch === undefined || major === '0' ? [] : [patch])]
+    .map(Number)
+    .join('.');
 }
 
-/** The generation of a Kafka version such as `3.6.2`: the newest one that is not newer. */
-export function generationNameOf(version: string): GenerationName {
-  const [major = 4, minor = 4] = version.split('.').map(Number);
-  const name = GENERATION_NAMES.findLast((candidate) => {
-    const [since = 0, patch = 0] = candidate.split('.').map(Number);
-    return since < major || (since === major && patch <= minor);
-  });
-  // A new cluster of 4.1 behaves as one of 4.4.
-  return major === 4 && minor > 0 ? '4.4' : (name ?? '0.10');
+/** The major and minor version of a release. */
+export function minorVersionOf(version: string): string {
+  return version.split('.', 2).join('.');
 }
 
-export function generationOf(version: string): KafkaBehaviour {
-  return GENERATIONS[generationNameOf(version)];
+export function isKnownVersion(version: string): boolean {
+  return KAFKA_VERSIONS.includes(minorVersionOf(version));
 }
 
-/** The rules of a major and minor version. 3.9 has no generation of its own, but already heeds the unclean setting. */
-export function behaviourOfRelease(version: string): KafkaBehaviour {
-  return { ...generationOf(version), ...(version === '3.9' && { uncleanElectionSetting: true }) };
+/** The known major and minor version that is closest to a version. */
+export function nearestVersion(version: string): string {
+  return KAFKA_VERSIONS.findLast((known) => isAtLeast(version, known)) ?? '0.10';
 }
 
-/** The release that had exactly these rules; undefined for a combination that none had. */
-export function releaseOf(behaviour: KafkaBehaviour): GenerationName | undefined {
-  const rules = Object.keys(KAFKA_0_10) as (keyof KafkaBehaviour)[];
-  return GENERATION_NAMES.find((name) =>
-    rules.every((rule) => (GENERATIONS[name][rule] ?? false) === (behaviour[rule] ?? false)),
-  );
+/** The version itself if its rules are known, and otherwise the nearest one. */
+export function knownVersionFor(version: string): string {
+  return isKnownVersion(version) ? version : nearestVersion(version);
+}
+
+type Versioned = Pick<KafkaSettings, 'version' | 'behaviour'>;
+
+/** The settings that give a run a version's rules. A run with the newest rules names no version. */
+export function versionSettings(version: string, mode?: MetadataMode): Versioned {
+  return { ...(version !== NEWEST_VERSION && { version }), behaviour: rulesOf(version, mode) };
+}
+
+/** The switches in which a run differs from a version, with whichever metadata mode fits better. */
+export function rulesChangedFrom(version: string, behaviour: KafkaBehaviour): readonly Rule[] {
+  const modes = isAtLeast(version, '4.0') ? MODES.slice(0, 1) : MODES;
+  return modes
+    .map((mode) => rulesOf(version, mode))
+    .map((rules) => RULES.filter((rule) => (rules[rule] ?? false) !== (behaviour[rule] ?? false)))
+    .reduce((fewest, changed) => (changed.length < fewest.length ? changed : fewest));
+}
+
+/** The generation whose rules are closest to a run's; the newest of several. */
+export function generationOf(behaviour: KafkaBehaviour): Generation {
+  const distances = GENERATIONS.map((name) => rulesChangedFrom(name, behaviour).length);
+  return GENERATIONS[distances.lastIndexOf(Math.min(...distances))] ?? NEWEST_VERSION;
+}
+
+/** What a run is called: a version, and how many of that version's rules the run changes. */
+export interface RunVersion {
+  readonly version: string;
+  readonly changedRules: number;
+}
+
+/** The version that a run names. A run that names none is called after the generation whose rules it has, or else the newest. */
+export function versionOf({ version, behaviour }: Versioned): RunVersion {
+  if (version !== undefined) {
+    const changed = rulesChangedFrom(version, behaviour).filter(
+      (rule) => rule !== 'eligibleLeaderReplicas' || !isAtLeast(version, '4.0'),
+    );
+    return { version, changedRules: changed.length };
+  }
+  const generation = generationOf(behaviour);
+  // A stored run that names no version does not have this switch either.
+  if (rulesChangedFrom(generation, behaviour).every((rule) => rule === 'fencingEndsSession'))
+    return { version: generation, changedRules: 0 };
+  return {
+    version: NEWEST_VERSION,
+    changedRules: rulesChangedFrom(NEWEST_VERSION, behaviour).length,
+  };
 }

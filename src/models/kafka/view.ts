@@ -414,6 +414,7 @@ export function outline(state: KafkaState): Draft<ClusterView> {
     links: state.links,
   };
   if (state.topology !== undefined) Object.assign(cluster, topologyView(state));
+  if (state.droppedRequests !== undefined) cluster.droppedRequests = state.droppedRequests;
   if (unlistedWaiters > 0) cluster.unlisted = { waiters: unlistedWaiters, messages: 0 };
   if (state.clients !== undefined) cluster.clients = clientsOutline(state.clients, state);
   return cluster;

@@ -2,7 +2,8 @@
 import type { ProduceAcknowledged } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import { batchAt, recordsBetween, type Log, type RecordValue } from '#core/log';
-import { brokerOf, type ClusterView } from '#core/view';
+import { defined } from '#core/testing/defined';
+import { brokerOf, type ClusterView, type MessageView } from '#core/view';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 
@@ -29,6 +30,8 @@ export function fatesFromLogs(run: TrackHandle): Fates {
 function fatesIn(track: TrackHandle): Fates {
   const written = new Set<RecordValue>();
   const acknowledged = new Set<RecordValue>();
+  const deleted = new Set<RecordValue>();
+  const unawaited = new Map<number, readonly RecordValue[]>();
   const sent = new Map<RecordValue, { client: string; order: number }>();
   let newest: { epoch: number; broker: BrokerId | null; log: Log | null } = {
     epoch: -1,
@@ -42,6 +45,18 @@ function fatesIn(track: TrackHandle): Fates {
       newest = { epoch: event.leaderEpoch, broker: event.broker, log: null };
     const leader = brokerOf(after.view, newest.broker);
     if (leader?.internals?.role === 'leader') newest.log = leader.log;
+    if (event.type === 'ProduceSent' && event.acks === '0')
+      unawaited.set(event.request, event.values);
+    if (event.type === 'ProduceAcknowledged') unawaited.delete(event.request);
+    if (event.type === 'ProduceRejected' || event.type === 'ProduceAbandoned')
+      for (const value of unawaited.get(event.request) ?? []) written.add(value);
+    if (event.type === 'LogStartAdvanced' && ['deleteRecords', 'retention'].includes(event.cause)) {
+      const { log } = defined(brokerOf(after.view, event.broker));
+      const present = newest.log === null ? [] : valuesOf(newest.log);
+      // A record that the newest leader lacks was lost before it was deleted.
+      for (const { value } of recordsBetween(log, { from: 0, to: event.to }))
+        if (!written.has(value) || present.includes(value)) deleted.add(value);
+    }
     if (event.type === 'RecordSent' || event.type === 'RecordAcknowledged')
       sent.set(event.value, { client: event.client, order: event.record });
     if (event.type !== 'RecordAcknowledged' && event.type !== 'ProduceAcknowledged') continue;
@@ -50,12 +65,26 @@ function fatesIn(track: TrackHandle): Fates {
       if (event.acks !== '0') acknowledged.add(value);
     }
   }
-  const { brokers, messages } = track.end.view;
+  const { brokers } = track.end.view;
+  // The view lists only the ends of a long backlog.
+  const underWay = new Map<number, MessageView>();
+  for (const { message, change } of track.traffic({ from: 0, to: track.frameCount }).travels) {
+    if (change === 'sent' || change === 'retimed') underWay.set(message.id, message);
+    else underWay.delete(message.id);
+  }
+  const messages = [...underWay.values()].map(({ parts, ...message }) => ({
+    ...message,
+    records: parts?.flatMap(({ records }) => records) ?? message.records,
+  }));
   // With acks=0, a producer reports success before its request arrives.
   for (const { kind, records, client } of messages) {
     if (kind === 'Produce' && client !== undefined)
       for (const { value } of records) if (!acknowledged.has(value)) written.delete(value);
   }
+  const inFlight = messages.flatMap(({ kind, records }) => (kind === 'Produce' ? records : []));
+  for (const value of [...unawaited.values()].flat())
+    if (!inFlight.some((record) => record.value === value)) written.add(value);
+  for (const value of deleted) written.delete(value);
   const stored = newest.log === null ? [] : valuesOf(newest.log);
   const anywhere = new Set(brokers.flatMap(({ log }) => valuesOf(log)));
   const isLate = (value: RecordValue, offset: number): boolean => {

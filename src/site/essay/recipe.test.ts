@@ -11,7 +11,7 @@ import { choose, ENGLISH } from '#i18n/texts';
 import { isSlide } from '#lessons/playlist';
 import { play } from '#models/kafka/testing/player';
 import { withBehaviour } from '#models/kafka/testing/search';
-import { behaviourOfRelease } from '#models/kafka/versions';
+import { rulesOf } from '#models/kafka/versions';
 import { openTrack } from '#models/load';
 import { outcomeOf } from '#worker/essay/replay';
 
@@ -35,7 +35,7 @@ const lossIn = (text = '') => COUNTS.findIndex((words) => words.test(text));
 /** prose.test.ts checks that the settings to copy are those of this design. */
 async function replay(day: BadDay, version: string, hasElr?: boolean) {
   const config = withBehaviour(configOf({ design: KAFKA_DESIGN }), {
-    ...behaviourOfRelease(version),
+    ...rulesOf(version),
     ...(hasElr !== undefined && { eligibleLeaderReplicas: hasElr }),
   });
   const track = await openTrack('kafka', config);
@@ -104,7 +104,7 @@ describe.each([
   test('an alert signals an unclean election, and admits to missing the loss without the ELR', () => {
     const alert = itemsOf(essay).find((item) => item.startsWith('UncleanLeaderElectionsPerSec'));
     expect(alert).toMatch(/Without the ELR, it misses|没有 ELR 时，它发现不了/);
-    const config = withBehaviour(configOf({ design: KAFKA_DESIGN }), behaviourOfRelease('3.9'));
+    const config = withBehaviour(configOf({ design: KAFKA_DESIGN }), rulesOf('3.9'));
     const { state } = play(config, [...MORNING, ...commandsOf('last-copy')]);
     expect(state.controller.meters.uncleanElections).toBe(0);
   });

@@ -9,7 +9,7 @@ import { happenNext } from '#models/kafka/rules/clock';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import { Sim } from '#models/kafka/sim';
 import type { KafkaState } from '#models/kafka/state';
-import { generationOf } from '#models/kafka/versions';
+import { knownVersionFor, versionSettings } from '#models/kafka/versions';
 import { roundRobinPlacement } from '#models/kafka/zones/placement';
 import { hasElr, isIdempotent, type CheckSettings } from './settings';
 
@@ -23,6 +23,9 @@ export function brokersOf({ replicas }: CheckSettings): readonly BrokerId[] {
 /** The run configuration of the settings. Everything that they leave open has Kafka's default. */
 export function configOf(settings: CheckSettings): KafkaConfig {
   const brokers = brokersOf(settings);
+  // The settings do not say whether the cluster has ZooKeeper, which matters only with unclean elections.
+  const mode = settings.unclean ? 'unknown' : 'usual';
+  const { behaviour, ...version } = versionSettings(knownVersionFor(settings.kafka), mode);
   const producerConfig = {
     acks: settings.acks,
     'enable.idempotence': isIdempotent(settings),
@@ -36,12 +39,8 @@ export function configOf(settings: CheckSettings): KafkaConfig {
       ...roundRobinPlacement(brokers, settings.zones, settings.controllers),
       startAtRest: true,
       uncleanLeaderElection: settings.unclean,
-      // The KRaft controller ignores the setting before 3.9, but a cluster of that age on ZooKeeper heeds it.
-      behaviour: {
-        ...generationOf(settings.kafka),
-        eligibleLeaderReplicas: hasElr(settings),
-        ...(settings.unclean ? { uncleanElectionSetting: true } : {}),
-      },
+      ...version,
+      behaviour: { ...behaviour, eligibleLeaderReplicas: hasElr(settings) },
     },
     clients: { producers: [{ client: PRODUCER, config: producerConfig }], consumers: [] },
   };

@@ -1,15 +1,17 @@
-import { kafkaVersionOf } from '#models/kafka/versions';
+import { KAFKA_VERSIONS } from '#models/kafka/versions';
 import {
   ACKS,
+  checkedVersionOf,
   CONTROLLER_PLACEMENTS,
   DEFAULT_SETTINGS,
-  KAFKA_VERSIONS,
   SETTING_MAX,
   withChange,
+  withVersionDoubt,
   type Alternatives,
   type CheckSettings,
   type SettingName,
 } from './settings';
+import { readWarning, writeWarning, type Warning } from './warnings';
 
 const upTo = (max: number) => Array.from({ length: max }, (_, index) => index + 1);
 
@@ -45,13 +47,36 @@ export function parseSetting(name: SettingName, text: string): Partial<CheckSett
   const canonical = SYNONYMS.get(typed) ?? typed;
   const value =
     name === 'kafka'
-      ? kafkaVersionOf(typed)
+      ? checkedVersionOf(typed)
       : (CHOICES[name].find((choice) => String(choice) === canonical) ?? null);
   return value === null ? null : { [name]: value };
 }
 
 /** In a link, it says that a replaced pod loses its disk. */
-export const EPHEMERAL_STORAGE = 'storage=ephemeral';
+const EPHEMERAL_STORAGE = 'storage=ephemeral';
+
+/** What is not certain about the settings. A link carries all of it. */
+export interface Doubts {
+  readonly alternatives: Alternatives;
+  readonly warnings: readonly Warning[];
+}
+
+/**
+ * Every setting is written, so that a link does not depend on the page's defaults. An uncertain one lists its other
+ * values after the assumed one, as in `elr=true,false`.
+ */
+export function queryOf(
+  settings: CheckSettings,
+  { alternatives = {}, warnings = [] }: Partial<Doubts> = {},
+): string {
+  return [
+    ...SETTING_NAMES.map(
+      (name) => `${parameterOf(name)}=${[settings[name], ...(alternatives[name] ?? [])].join()}`,
+    ),
+    ...(alternatives.isEphemeral ? [EPHEMERAL_STORAGE] : []),
+    ...warnings.map((warning) => `warning=${writeWarning(warning)}`),
+  ].join('&');
+}
 
 interface RejectedParameter {
   readonly parameter: string;
@@ -61,21 +86,35 @@ interface RejectedParameter {
 }
 
 /** The settings in a link's query, for the page and the command line. A missing or rejected value is the default. */
-export function readQuery(query: string): {
+export function readQuery(query: string): Doubts & {
   settings: CheckSettings;
   given: Partial<CheckSettings>;
-  storage: Alternatives;
   rejected: RejectedParameter[];
 } {
   let given: Partial<CheckSettings> = {};
-  let storage: Alternatives = {};
+  let alternatives: Alternatives = {};
+  const warnings: Warning[] = [];
   const rejected: RejectedParameter[] = [];
   for (const [parameter, text] of new URLSearchParams(query)) {
     const name = SETTING_NAMES.find((each) => parameterOf(each) === parameter.toLowerCase());
-    const changed = name === undefined ? null : parseSetting(name, text);
-    if (`${parameter}=${text}`.toLowerCase() === EPHEMERAL_STORAGE) storage = { isEphemeral: true };
-    else if (changed === null) rejected.push({ parameter, text, name });
-    else given = { ...given, ...changed };
+    const [value, ...others] = name === undefined ? [] : valuesIn(name, text);
+    const warning = parameter === 'warning' ? readWarning(text, SETTING_NAMES) : null;
+    if (`${parameter}=${text}`.toLowerCase() === EPHEMERAL_STORAGE)
+      alternatives = { ...alternatives, isEphemeral: true };
+    else if (warning !== null) warnings.push(warning);
+    else if (name === undefined || value === undefined) rejected.push({ parameter, text, name });
+    else {
+      given = { ...given, [name]: value };
+      if (others.length > 0) alternatives = { ...alternatives, [name]: others };
+    }
   }
-  return { settings: withChange(DEFAULT_SETTINGS, given), given, storage, rejected };
+  const settings = withChange(DEFAULT_SETTINGS, given);
+  alternatives = withVersionDoubt(settings, alternatives);
+  return { settings, given, alternatives, warnings, rejected };
+}
+
+/** The different values in a list such as `true,false`. None if any of them is invalid. */
+function valuesIn(name: SettingName, text: string): readonly CheckSettings[SettingName][] {
+  const values = text.split(',').map((each) => parseSetting(name, each)?.[name]);
+  return values.every((value) => value !== undefined) ? [...new Set(values)] : [];
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { GENERATION_NAMES } from '#models/kafka/versions';
+import { GENERATIONS } from '#models/kafka/versions';
 import { IS_FULL, sampled } from '#testing/sweep';
 import { brokersOf, Cluster, configOf, openedState } from './cluster';
 import type { Options } from './explore';
@@ -20,7 +20,7 @@ const TIMEOUT_MS = 600_000;
 /** Leans towards the settings in which a loss is hard to find. */
 function anySettings(replicas: number): fc.Arbitrary<CheckSettings> {
   return fc.record({
-    kafka: fc.constantFrom(...GENERATION_NAMES, '4.4', '4.4'),
+    kafka: fc.constantFrom(...GENERATIONS, '4.4', '4.4'),
     replicas: fc.constant(replicas),
     zones: fc.integer({ min: 1, max: 3 }),
     controllers: fc.constantFrom(...CONTROLLER_PLACEMENTS),

@@ -192,6 +192,8 @@ export type Dependence =
   | { readonly kind: 'depends'; readonly change: Partial<CheckSettings> }
   /** The row assumes that disks survive, and the storage is not persistent. */
   | { readonly kind: 'ephemeral' }
+  /** No loss was found with the rules of the nearest version, but those of the settings' version are not known. */
+  | { readonly kind: 'unknownVersion' }
   /** There were too many combinations, or the search of one reached its limit. */
   | { readonly kind: 'unfinished' };
 
@@ -201,5 +203,7 @@ export function verdictOf(
   { kind }: Dependence,
 ): RowResult['verdict'] | 'depends' | 'ephemeral' | 'uncertain' {
   if (kind === 'depends' || kind === 'ephemeral') return kind;
-  return kind === 'unfinished' && verdict !== 'loss' ? 'uncertain' : verdict;
+  return (kind === 'unfinished' || kind === 'unknownVersion') && verdict !== 'loss'
+    ? 'uncertain'
+    : verdict;
 }

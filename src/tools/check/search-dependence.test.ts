@@ -43,7 +43,7 @@ test('a row with too many combinations is not called safe', () => {
 });
 
 test('settings that make the same cluster are searched once', () => {
-  const alternatives = { kafka: ['3.8', '3.9'], elr: [false], zones: [1] };
+  const alternatives = { kafka: ['3.8', '3.7'], elr: [false], zones: [1] };
   const of = (id: RowId) => combinationsOf({ id, settings: DEFAULT_SETTINGS, alternatives });
   expect(of('one-crash')).toEqual([{ kafka: '3.8' }, { elr: false }]);
   expect(of('one-zone')).toHaveLength(5);

@@ -1,4 +1,4 @@
-import { generationNameOf } from '#models/kafka/versions';
+import { isKnownVersion, rulesOf } from '#models/kafka/versions';
 import type { Dependence, RowId, RowResult, SearchProgress } from './result';
 import { searchRow } from './search-row';
 import { effective, rejectsEveryWrite, type Alternatives, type CheckSettings } from './settings';
@@ -39,6 +39,7 @@ export function* searchDependence(job: DependenceJob): Generator<SearchProgress,
       return { kind: 'depends', change };
     if (next.value.verdict === 'unfinished') isComplete = false;
   }
+  if (verdict === 'no-loss' && !isKnownVersion(settings.kafka)) return { kind: 'unknownVersion' };
   return { kind: isComplete ? 'none' : 'unfinished' };
 }
 
@@ -72,5 +73,5 @@ export function combinationsOf({
 /** Equal for settings under which a row has the same runs. */
 function clusterKey(settings: CheckSettings, id: RowId): string {
   const zones = id === 'one-zone' ? settings.zones : null;
-  return JSON.stringify({ ...effective(settings), kafka: generationNameOf(settings.kafka), zones });
+  return JSON.stringify({ ...effective(settings), kafka: rulesOf(settings.kafka), zones });
 }

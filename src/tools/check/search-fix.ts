@@ -1,7 +1,7 @@
 // Changes are tried by the number of settings that differ, and then in this order: acks, unclean election,
 // min.insync.replicas, version or ELR, zones, and up to two more replicas.
 
-import { GENERATION_NAMES, generationNameOf } from '#models/kafka/versions';
+import { GENERATIONS, isAtLeast, rulesChangedFrom, rulesOf } from '#models/kafka/versions';
 import type { FixResult, RowId, SearchProgress } from './result';
 import { searchRow } from './search-row';
 import {
@@ -122,8 +122,9 @@ function sizeOf(change: Change): number {
 
 /** An upgrade does not turn ELR on, so that is named too. The newest generation has nothing else to offer. */
 function upgradesOf(settings: CheckSettings): readonly Change[] {
-  const newer = GENERATION_NAMES.slice(
-    GENERATION_NAMES.indexOf(generationNameOf(settings.kafka)) + 1,
+  const rules = rulesOf(settings.kafka);
+  const newer = GENERATIONS.filter(
+    (kafka) => !isAtLeast(settings.kafka, kafka) && rulesChangedFrom(kafka, rules).length > 0,
   );
   const elr = hasElr(settings) ? {} : { elr: true };
   if (newer.length === 0) return hasElr(settings) ? [] : [elr];

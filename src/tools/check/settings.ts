@@ -1,20 +1,16 @@
 import * as v from 'valibot';
 import { BROKERS_MAX } from '#core/limits';
 import { whole } from '#input/schemas';
-import { kafkaVersionOf } from '#models/kafka/versions';
+import {
+  isAtLeast,
+  isKnownVersion,
+  minorVersionOf,
+  nearestVersion,
+  NEWEST_VERSION,
+  parseVersion,
+  rulesOf,
+} from '#models/kafka/versions';
 
-const minors = (major: number, last: number) =>
-  Array.from({ length: last + 1 }, (_, minor) => `${major}.${minor}`);
-
-/** The versions to choose from, oldest first. A newer one is checked with the rules of the last. */
-export const KAFKA_VERSIONS: readonly string[] = [
-  '0.10',
-  '0.11',
-  ...minors(1, 1),
-  ...minors(2, 8),
-  ...minors(3, 9),
-  ...minors(4, 4),
-];
 export const CONTROLLER_PLACEMENTS = ['dedicated', 'combined'] as const;
 export const ACKS = ['0', '1', 'all'] as const;
 
@@ -29,7 +25,7 @@ const checkSettingsSchema = v.strictObject({
   /** The major and minor version, such as `3.9`. */
   kafka: v.pipe(
     v.string(),
-    v.check((text) => kafkaVersionOf(text) === text),
+    v.check((text) => checkedVersionOf(text) === text),
   ),
   /** The replication factor. The cluster has one broker for each replica. */
   replicas: whole(1, SETTING_MAX.replicas),
@@ -59,7 +55,7 @@ export type Alternatives = { readonly [Name in SettingName]?: readonly CheckSett
 };
 
 export const DEFAULT_SETTINGS: CheckSettings = {
-  kafka: '4.4',
+  kafka: NEWEST_VERSION,
   replicas: 3,
   zones: 3,
   controllers: 'dedicated',
@@ -87,13 +83,17 @@ export function clearsElr(settings: CheckSettings, { minIsr }: Partial<CheckSett
 /** Changed settings. Another version has ELR as a new cluster does, on from 4.1, unless it had been turned off. */
 export function withChange(settings: CheckSettings, change: Partial<CheckSettings>): CheckSettings {
   if (change.kafka === undefined) return { ...settings, ...change };
-  const isTurnedOff = isAtLeast(settings.kafka, '4.1') && !settings.elr;
-  return { ...settings, elr: isAtLeast(change.kafka, '4.1') && !isTurnedOff, ...change };
+  const isTurnedOff = rulesOf(settings.kafka).eligibleLeaderReplicas && !settings.elr;
+  return {
+    ...settings,
+    elr: rulesOf(change.kafka).eligibleLeaderReplicas && !isTurnedOff,
+    ...change,
+  };
 }
 
 /** Before 3.7 (KAFKA-15583), min.insync.replicas is not capped at the number of replicas. */
 export function rejectsEveryWrite({ acks, minIsr, replicas, kafka }: CheckSettings): boolean {
-  return acks === 'all' && minIsr > replicas && !isAtLeast(kafka, '3.7');
+  return acks === 'all' && minIsr > replicas && rulesOf(kafka).uncappedMinIsr === true;
 }
 
 /** Such a quorum elects no leader while one node is away, unlike that of a larger cluster with the same topic. */
@@ -124,12 +124,25 @@ export function withSpareReplica({ replicas }: CheckSettings): [replicas: number
   return [Math.max(3, replicas), Math.max(2, replicas - 1)];
 }
 
-/** Orders releases by their first two numbers. */
-export function releaseRank(release: string): number {
-  const [major = 0, minor = 0] = release.split('.').map(Number);
-  return major * 100 + minor;
+/** The major and minor version of a release such as `3.7.1`. Null if the text is no version from 0.10 on. */
+export function checkedVersionOf(release: string): string | null {
+  const version = parseVersion(release);
+  return version !== null && isAtLeast(version, '0.10') ? minorVersionOf(version) : null;
 }
 
-export function isAtLeast(release: string, first: string): boolean {
-  return releaseRank(release) >= releaseRank(first);
+/** A version whose rules are not known is uncertain, whoever gave it. Its alternative is the nearest known one. */
+export function withVersionDoubt(
+  { kafka }: CheckSettings,
+  alternatives: Alternatives,
+): Alternatives {
+  if (isKnownVersion(kafka) || alternatives.kafka !== undefined) return alternatives;
+  return { ...alternatives, kafka: [nearestVersion(kafka)] };
+}
+
+/** The doubts that remain after these settings were given. */
+export function alternativesAfter(
+  alternatives: Alternatives,
+  given: Partial<Record<keyof Alternatives, unknown>>,
+): Alternatives {
+  return Object.fromEntries(Object.entries(alternatives).filter(([name]) => !(name in given)));
 }

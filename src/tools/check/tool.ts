@@ -3,7 +3,7 @@ import t from '#texts/check-tool';
 
 declare module '#input/tool' {
   interface ToolPages {
-    /** `#/check`, `#/check?replicas=3&acks=1`: Check a configuration, with settings named as the options of `isrscope check`. `storage=ephemeral` says that disks do not survive a crash. */
+    /** `#/check`, `#/check?replicas=3&acks=1`: Check a configuration, with settings named as the options of `isrscope check`. An uncertain setting lists its other values too, as in `elr=true,false`, and each `warning` is one about the pasted text. `storage=ephemeral` says that disks do not survive a crash. */
     check: true;
   }
 }

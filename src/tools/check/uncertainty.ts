@@ -1,4 +1,7 @@
 import { describeTopicConfigs, describeTopics, has, viaBroker } from '#input/kafka-tools';
+import { isKnownVersion, nearestVersion } from '#models/kafka/versions';
+import t from '#texts/check-questions';
+import checks from '#texts/config-checks';
 import type { Dependence, RowId, RowResult } from './result';
 import {
   rejectsEveryWrite,
@@ -28,6 +31,12 @@ export const SETTLING_COMMANDS: Readonly<Record<SettingName, (kafka: string) => 
   idempotence: () => 'grep -ri "idempoten" APPLICATION_LOG_OR_SOURCE',
 };
 
+/** Why a setting from a URL or an option is uncertain. */
+export function reasonWithoutText({ kafka }: CheckSettings, name: SettingName): string {
+  const isUnknown = name === 'kafka' && !isKnownVersion(kafka);
+  return isUnknown ? checks().unknownVersion(kafka, nearestVersion(kafka)) : t().notShown;
+}
+
 /** The uncertain settings, in the order in which to ask about them. */
 export function uncertainNames(alternatives: Alternatives): readonly SettingName[] {
   return (Object.keys(SETTLING_COMMANDS) as SettingName[]).filter(
@@ -48,7 +57,9 @@ export function decidingNames(
     rows.some(({ result, dependence }) =>
       dependence?.kind === 'depends'
         ? name in dependence.change
-        : dependence?.kind === 'unfinished' || result?.verdict === 'unfinished',
+        : dependence?.kind === 'unknownVersion'
+          ? name === 'kafka'
+          : dependence?.kind === 'unfinished' || result?.verdict === 'unfinished',
     );
   // The search leaves out clusters that accept no write.
   const decidesWrites = (name: SettingName) =>

@@ -394,6 +394,8 @@ export interface PartitionEvidence {
   /** The values for this topic, which may come from `Evidence.settings`. */
   readonly minIsr: Setting<number> | null;
   readonly uncleanElection: Setting<boolean> | null;
+  /** Whether the brokers' version caps min.insync.replicas at the number of replicas; null is unknown. */
+  readonly capsMinIsr: boolean | null;
 }
 
 /**

@@ -6,7 +6,7 @@ import { scenarios } from '#content/catalogue';
 import { KAFKA_4_4, settingsOf } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { clock, link, produce } from '#models/kafka/testing/play';
-import { GENERATION_NAMES, GENERATIONS } from '#models/kafka/versions';
+import { rulesOf, GENERATIONS } from '#models/kafka/versions';
 import { readEvidence } from './read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from './testing/sample-files';
 import { versionOfRun } from '#models/kafka/log-lines/line';
@@ -40,8 +40,8 @@ const INCIDENT: readonly Command[] = [
   clock(10_000),
 ];
 
-describe.each(GENERATION_NAMES)('Kafka %s', (version) => {
-  const config = configWith(GENERATIONS[version]);
+describe.each(GENERATIONS)('Kafka %s', (version) => {
+  const config = configWith(rulesOf(version));
 
   it('is recognised from its rules', () => {
     expect(versionOfRun(config)).toBe(version);
@@ -76,14 +76,14 @@ it('one older rule does not change the version', () => {
 });
 
 it('3.7 prints the fields that it added to a partition’s registration', () => {
-  const { lines } = runLog(configWith(GENERATIONS['3.7']), []);
+  const { lines } = runLog(configWith(rulesOf('3.7')), []);
   expect(lines.map(({ text }) => text).join()).toMatch(/directories=.*lastKnownElr=/);
 });
 
 it.each(['2.7', '4.4'] as const)(
   'a proposed expansion has no line in %s, and says so',
   (version) => {
-    const { lines, remarks } = runLog(configWith(GENERATIONS[version]), INCIDENT);
+    const { lines, remarks } = runLog(configWith(rulesOf(version)), INCIDENT);
     expect(remarks).toContainEqual({ event: 'IsrChangeProposed', remark: 'expansionNotLogged' });
     expect(lines.filter(({ text }) => text.includes('Expanding'))).toEqual([]);
   },

@@ -6,7 +6,7 @@ import { scenarios } from '#content/catalogue';
 import { settingsOf } from '#models/kafka/defaults';
 import { anyWalk, walk } from '#models/kafka/testing/walk';
 import { wholeOption } from '#models/kafka/testing/whole-option';
-import { GENERATION_NAMES, GENERATIONS } from '#models/kafka/versions';
+import { rulesOf, GENERATIONS } from '#models/kafka/versions';
 import { sampled } from '#testing/sweep';
 import type { PartitionState } from './evidence';
 import { readEvidence } from './read-evidence';
@@ -62,19 +62,19 @@ describe('reading the lines back gives states of the run, in order', () => {
     expect(found.some((state) => agrees(state, last ?? defined(log.registrations[0])))).toBe(true);
   });
 
-  it.each(sampled(GENERATION_NAMES, 3))('random walks through Kafka %s', (version) => {
+  it.each(sampled(GENERATIONS, 3))('random walks through Kafka %s', (version) => {
     fc.assert(
       fc.property(anyWalk(30), ({ config: plain, wishes }) => {
         const config = {
           ...plain,
-          kafka: { ...settingsOf(plain), behaviour: GENERATIONS[version] },
+          kafka: { ...settingsOf(plain), behaviour: rulesOf(version) },
         };
         const { commands } = walk(config, wishes, () => false);
         // ZooKeeper-era lines often lack the epochs by which a reader could tell that a slow broker reports an old state.
         const inOrder = Number.parseInt(version) >= 3;
         expect(disagreement(runLog(config, commands), { inOrder })).toBeNull();
       }),
-      { numRuns: WALKS, seed: 1 + GENERATION_NAMES.indexOf(version), endOnFailure: true },
+      { numRuns: WALKS, seed: 1 + GENERATIONS.indexOf(version), endOnFailure: true },
     );
   });
 });

@@ -9,7 +9,9 @@ import {
   type OutputOrder,
   type PartitionEvidence,
   type SkipReason,
+  type Setting,
 } from './evidence';
+import { capsMinIsr, judgedVersion } from './store/version';
 import { groupBy } from '#core/group-by';
 import { partitionName } from './explain/partition';
 import { allowancesOf, withinAllowance } from './states/allowance';
@@ -116,6 +118,7 @@ export class Reading {
     const elrClearings = findings.elrClearings.toSorted(
       (a, b) => rows.place(a.beforeRow, a.file) - rows.place(b.beforeRow, b.file),
     );
+    const caps = capsMinIsr(this.version());
     let topic: (TopicEvidence & { readonly name: string }) | undefined;
     for (const entry of entries) {
       const name = entry.topic;
@@ -127,6 +130,7 @@ export class Reading {
           minIsr,
           minIsrSince: findings.settings.minIsrSince(name, minIsr),
           uncleanElection: findings.settings.uncleanElection(name),
+          capsMinIsr: caps,
           deletions: findings.deletions.of(name),
           elrClearings: elrClearings.filter((each) => (each.topic ?? name) === name),
         };
@@ -155,7 +159,7 @@ export class Reading {
       liveBrokers: brokers.liveBrokers(),
       zones: this.findings.zones.all(),
       failedDirectories: this.findings.directories.failed,
-      settings: settings.cluster(),
+      settings: { ...settings.cluster(), version: this.version() },
       mode,
       families: [...new Set(Array.from(forms, (form) => FAMILY_OF_FORM[form]))].sort(),
       files: files.length,
@@ -173,6 +177,15 @@ export class Reading {
   evidence(): Evidence {
     const partitions = [...this.partitions()];
     return evidenceOf(this.cluster(), partitions);
+  }
+
+  private version(): Setting<string> | null {
+    const { settings, forms, modes, knownLines } = this.findings;
+    const hasBrokerLog =
+      modes.size > 0 ||
+      [...forms].some((form) => form !== 'kafkaVersion' && FAMILY_OF_FORM[form].endsWith('Log'));
+    const mayBeOfClient = !hasBrokerLog && knownLines.all().length > 0;
+    return judgedVersion(settings.cluster().version, mayBeOfClient);
   }
 
   private linesOf(name: string): LineBuffer {

@@ -145,13 +145,12 @@ export class ComparisonRunner {
 }
 
 function summaryOf(comparison: Comparison): ComparisonSummary {
-  const { id, changes, since, version, title, summary, recordings, scenarioId } = comparison;
+  const { id, changes, since, title, summary, recordings, scenarioId } = comparison;
   const { before, after } = comparison;
   return {
     id,
     changes,
     since,
-    version,
     title,
     summary,
     recordings,

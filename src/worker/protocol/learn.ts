@@ -1,6 +1,6 @@
 import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { Language } from '#i18n/languages';
-import type { KafkaVersion } from '#lessons/kafka-version';
+import type { RunVersion } from '#models/kafka/versions';
 import type { Level, Probe, ProbeValue } from '#lessons/scenario';
 
 /** The groups into which the Learn page sorts scenarios. */
@@ -19,7 +19,7 @@ export interface LearnEntry {
   readonly language: Language;
   readonly level: Level | null;
   readonly minutes: number;
-  readonly version: KafkaVersion | null;
+  readonly version: RunVersion | null;
   /** Keywords, sources and error names, for the search. */
   readonly terms: readonly string[];
   /** The takeaway and the question of the Try it, for the search. A translated scenario also has its English here. */

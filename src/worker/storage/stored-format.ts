@@ -24,7 +24,7 @@ import type { Run } from './run';
  *
  * A head is written with the oldest version that can hold its run. This constant is the newest version that can be read.
  */
-export const STORE_VERSION = 5;
+export const STORE_VERSION = 6;
 
 /** How many commands or batches are stored under one key. */
 export const SEGMENT_SIZE = 256;

@@ -7,6 +7,7 @@
   import { scenarioOf } from '../../run/scenario-of';
   import { RejectedRequest } from '../../run/simulator';
   import Dialog from '../../ui/Dialog.svelte';
+  import { GENERATIONS } from '#models/kafka/versions';
   import t from '#texts/compare';
   import { comparableSettings } from '../configuration/comparable-settings';
   import { openComparison } from '../../ui/routes/comparison-route';
@@ -32,7 +33,7 @@
       other.runId !== runId && all.findIndex((each) => each.runId === other.runId) === index,
   );
 
-  let chosenVersion = $state(versions[0]?.value ?? '');
+  let chosenVersion = $state(GENERATIONS.findLast((name) => name !== version?.start) ?? '');
   let settingName = $state('minInsyncReplicas');
   let otherId = $state(others[0]?.runId ?? '');
   const setting = $derived(settings.find(({ name }) => name === settingName));

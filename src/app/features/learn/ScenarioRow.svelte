@@ -25,10 +25,9 @@
 
   function versionOf({ version, modelId }: LearnEntry): string {
     if (version === null) return modelOf(modelId).name;
-    const { release, olderRules } = version;
-    return olderRules === 0
-      ? t().kafkaRelease(release)
-      : t().kafkaWithOlderRules(release, olderRules);
+    return version.changedRules === 0
+      ? t().kafkaRelease(version.version)
+      : t().kafkaWithOlderRules(version.version, version.changedRules);
   }
 </script>
 

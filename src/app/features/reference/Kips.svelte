@@ -5,7 +5,7 @@
   import type { ComparisonSummary } from '#worker/protocol/index';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import Changes from './Changes.svelte';
-  import { generationsOf } from './versions';
+  import { releasesOf } from './versions';
   import { getRunContext } from '../../run/context';
 
   /** What each version of Kafka changed; every row opens the same commands before and after. */
@@ -68,7 +68,7 @@
             </td>
           </tr>
         </tbody>
-        {#each generationsOf(comparisons) as { name, changes } (name)}
+        {#each releasesOf(comparisons) as { name, changes } (name)}
           <tbody>
             {#each changes as change, place (change.id)}
               <tr>
@@ -77,7 +77,6 @@
                 {/if}
                 <td lang={foreign('en')}>
                   <Changes ids={change.changes} />
-                  <span class="version fine">{change.version}</span>
                 </td>
                 <td lang={foreign('en')}>
                   <a class="option" href={hrefOf(change)}>{change.title}</a>
@@ -98,9 +97,6 @@
   /* The longest name of an error fits one line. */
   .cards {
     --card-width: 360px;
-  }
-  .version {
-    display: block;
   }
   td:last-child {
     overflow-wrap: anywhere;

@@ -1,15 +1,13 @@
 import type { ComparisonSummary } from '#worker/protocol/index';
 
-/** A generation and the changes that it brought. */
-export interface GenerationRows {
+/** A release and the changes that it brought. */
+export interface ReleaseRows {
   readonly name: string;
   readonly changes: readonly ComparisonSummary[];
 }
 
-/** The table of versions: the rules by the generation that brought them, in the order in which they are listed. */
-export function generationsOf(
-  comparisons: readonly ComparisonSummary[],
-): readonly GenerationRows[] {
+/** The table of versions: the rules by the release that brought them, in the order in which they are listed. */
+export function releasesOf(comparisons: readonly ComparisonSummary[]): readonly ReleaseRows[] {
   const rules = comparisons.filter(({ recorded }) => !recorded);
   const names = new Set(rules.map(({ since }) => since ?? ''));
   return [...names].map((name) => ({

@@ -9,7 +9,7 @@ import type {
   SimulationEvent,
 } from '#core/event';
 import type { BrokerId, CommandNumber } from '#core/ids';
-import { batchIndexAbove } from '#core/log';
+import { batchIndexAbove, type RecordValue } from '#core/log';
 import { at } from '#core/vector';
 import { brokerOf, type ClusterView } from '#core/view';
 import { brokersNamed, offsetsNamed, quoted } from '#i18n/words';
@@ -100,8 +100,11 @@ function isrCount({ why }: SimulationEvent): Record<'size' | 'least', number | s
 }
 
 /** A request that will never get a response. */
-export function abandonedSentence(event: { request: CommandNumber }, before: ClusterView): string {
-  const { request } = event;
+export function abandonedSentence(
+  { request, lostValues }: { request: CommandNumber; lostValues?: readonly RecordValue[] },
+  before: ClusterView,
+): string {
+  if (lostValues !== undefined) return t().lostUnnoticed(quoted(lostValues));
   const waiter = before.waiters.find((waiting) => waiting.request === request);
   const broker = waiter?.broker ?? before.partition.leader;
   const pending = pendingRequest(before, { broker, request });

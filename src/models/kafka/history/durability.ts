@@ -1,7 +1,7 @@
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId, Offset } from '#core/ids';
 import { emptyLog, firstDifference, type Log } from '#core/log';
-import type { BrokerView, ClusterView } from '#core/view';
+import { brokerOf, type BrokerView, type ClusterView } from '#core/view';
 
 /** The records below `end` (exclusive) of a log as it was at some frame. */
 export interface Prefix {
@@ -15,6 +15,8 @@ export interface Durability {
   readonly exposed: Prefix;
   /** What producers were told to be safe: the part of `exposed` that acks=all was answered for. */
   readonly acknowledged: Prefix;
+  /** The longest prefix that a broker has deleted on purpose. */
+  readonly deleted: Prefix;
   /** Brokers that crashed or lost their log and were not let into the ISR since. */
   readonly unclean: readonly BrokerId[];
 }
@@ -23,14 +25,27 @@ const NOTHING: Prefix = { log: emptyLog(), end: 0 };
 
 /** What is promised before the first event. */
 export function startDurability(): Durability {
-  return { exposed: NOTHING, acknowledged: NOTHING, unclean: [] };
+  return { exposed: NOTHING, acknowledged: NOTHING, deleted: NOTHING, unclean: [] };
 }
 
 /** First offset below the prefix's end at which `log` has no record or another one; null: it holds the prefix. */
-export function firstMissing(log: Log, prefix: Prefix, from: Offset = 0): Offset | null {
+function firstMissing(log: Log, prefix: Prefix, from: Offset = 0): Offset | null {
   const differs = firstDifference(log, prefix.log, from, prefix.end) ?? Infinity;
   const missing = Math.min(differs, log.endOffset);
   return missing < prefix.end ? missing : null;
+}
+
+/** The same among the records that were not deleted on purpose. */
+export function firstLost(
+  log: Log,
+  prefix: Prefix,
+  { deleted }: Durability,
+  from: Offset = 0,
+): Offset | null {
+  const kept = firstDifference(deleted.log, prefix.log, 0, deleted.end) ?? deleted.end;
+  const missing = firstMissing(log, prefix, Math.max(from, kept));
+  if (missing === null || kept >= prefix.end) return null;
+  return Math.max(missing, kept);
 }
 
 /** What is promised after `event`, which led from `before` to `after`. */
@@ -46,9 +61,22 @@ export function observeDurability(
   });
   const acknowledged = observeAcknowledged(known.acknowledged, event, exposed);
   const unclean = observeUnclean(known.unclean, event);
+  const deletion = deletionIn(event, after);
+  const deleted = deletion !== null && deletion.end > known.deleted.end ? deletion : known.deleted;
   const same =
-    exposed === known.exposed && acknowledged === known.acknowledged && unclean === known.unclean;
-  return same ? known : { exposed, acknowledged, unclean };
+    exposed === known.exposed &&
+    acknowledged === known.acknowledged &&
+    deleted === known.deleted &&
+    unclean === known.unclean;
+  return same ? known : { exposed, acknowledged, deleted, unclean };
+}
+
+/** The records that an event deletes on purpose. Null for any other event, and for a follower that only follows its leader. */
+export function deletionIn(event: SimulationEvent, after: ClusterView): Prefix | null {
+  if (event.type !== 'LogStartAdvanced' || !['deleteRecords', 'retention'].includes(event.cause))
+    return null;
+  const log = brokerOf(after, event.broker)?.log;
+  return log === undefined ? null : { log, end: event.to };
 }
 
 function longer(prefix: Prefix, broker: BrokerView): Prefix {

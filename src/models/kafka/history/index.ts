@@ -9,11 +9,17 @@ import {
   type HistoryTracker,
 } from '#core/history';
 import type { Invariant, Situation } from '#core/invariant';
-import { trackSentRequest } from '#core/produce-requests';
-import { observeDurability, startDurability, type Durability } from './durability';
+import {
+  observeDroppedRequests,
+  trackSentRequest,
+  withDeletion,
+  type ProduceRequests,
+} from '#core/produce-requests';
+import { deletionIn, observeDurability, startDurability, type Durability } from './durability';
 import { observeEstablishedLeader, observeLosses } from './established-leader';
 import { observeRecords, withAcknowledgedEnd } from './record-harms';
 import type { Ms } from '#core/ids';
+import type { ClusterView } from '#core/view';
 import { NO_EXPOSURE, observeExposure, type Exposure } from './exposure';
 
 export interface KafkaHistory extends History {
@@ -34,12 +40,8 @@ export const history: HistoryTracker<KafkaHistory> = {
     const next = observePausesAndReads(observeShared(known, event, after), event, after.nowMs);
     const divergences = observeLostRecords(next.divergences, event);
     const lastLeader = observeEstablishedLeader(next.lastLeader, after);
-    const sent =
-      event.type === 'ProduceSent'
-        ? trackSentRequest(next.produceRequests, event)
-        : next.produceRequests;
     const produceRequests = observeLosses(
-      sent,
+      observeRequests(next.produceRequests, event, after),
       { before: next.lastLeader, now: lastLeader },
       event,
     );
@@ -59,6 +61,17 @@ export const history: HistoryTracker<KafkaHistory> = {
     return harms === waited.harms ? waited : { ...waited, harms };
   },
 };
+
+function observeRequests(
+  requests: ProduceRequests,
+  event: SimulationEvent,
+  after: ClusterView,
+): ProduceRequests {
+  const sent = event.type === 'ProduceSent' ? trackSentRequest(requests, event) : requests;
+  const deletion = deletionIn(event, after);
+  const next = deletion === null ? sent : withDeletion(sent, deletion.log, deletion.end);
+  return observeDroppedRequests(next, after);
+}
 
 function observePausesAndReads(
   history: KafkaHistory,

@@ -1,5 +1,5 @@
 import t from '#texts/kafka-invariants';
-import { acknowledgedByAll, firstMissing, type Prefix } from '../history/durability';
+import { acknowledgedByAll, firstLost, type Prefix } from '../history/durability';
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId, Offset } from '#core/ids';
 import type { KafkaInvariant, KafkaSituation } from '../history';
@@ -45,7 +45,7 @@ function missingAtLeader(
   if (leader === null || !isRunning(after.view, leader)) return null;
   const log = brokerOf(after.view, leader)?.log;
   if (log === undefined) return null;
-  const offset = firstMissing(log, prefix);
+  const offset = firstLost(log, prefix, after.history.durability);
   return offset === null ? null : { leader, offset };
 }
 
@@ -78,7 +78,7 @@ export const ackedAllDurable: KafkaInvariant = {
       const { leader } = after.view.partition;
       const log = brokerOf(after.view, leader)?.log;
       if (leader === null || log === undefined || !isRunning(after.view, leader)) return null;
-      const offset = firstMissing(log, acknowledged, range.baseOffset);
+      const offset = firstLost(log, acknowledged, after.history.durability, range.baseOffset);
       if (offset === null) return null;
       return findings.brokenAckedMissing(offset, leader);
     }
@@ -151,10 +151,11 @@ export const isrHoldsCommitted: KafkaInvariant = {
     if (check === null) return null;
     // Nobody needs to hold what the leader has deleted (LS-1).
     const logStart = brokerOf(after.view, after.view.partition.leader)?.logStartOffset ?? 0;
+    const { committed, durability } = after.history;
     for (const member of check.members) {
       const log = brokerOf(after.view, member)?.log;
       if (log === undefined || !isRunning(after.view, member)) continue;
-      const offset = firstMissing(log, after.history.committed, Math.max(check.from, logStart));
+      const offset = firstLost(log, committed, durability, Math.max(check.from, logStart));
       if (offset !== null) {
         return findings.brokenIsrLacks(member, offset);
       }

@@ -10,7 +10,7 @@ import { phrasesOf } from '#i18n/phrases';
 import type { KafkaConfig } from '../config-schema';
 import { KAFKA_4_4, olderRules } from '../defaults';
 import type { KafkaSituation } from '../history';
-import { firstMissing } from '../history/durability';
+import { firstLost } from '../history/durability';
 import violationReasons from '#texts/violation-reasons';
 import { sameSet } from '../state';
 
@@ -80,7 +80,7 @@ function gapOf(invariant: string, { event, after: { view, history } }: Change): 
     case 'isrHoldsCommitted': {
       const lacking = (view.partition.eligibleLeaderReplicas ?? []).filter((id) => {
         const log = brokerOf(view, id)?.log;
-        return log !== undefined && firstMissing(log, history.committed) !== null;
+        return log !== undefined && firstLost(log, history.committed, history.durability) !== null;
       });
       if (
         event.type === 'PartitionChanged' &&

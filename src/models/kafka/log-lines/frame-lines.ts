@@ -3,13 +3,13 @@ import type { Ms } from '#core/ids';
 import { viewOfPartition, type Model } from '#core/model';
 import type { CommandFrame } from '#core/execute';
 import { concerns } from '#engine/situations';
-import type { GenerationName } from '../versions';
+import type { Generation } from '../versions';
 import { textOf, type LogLine, type Scene } from './line';
 import { logLinesOf, UNLOGGED } from './log-lines';
 
 export interface LoggedRun<State> {
   readonly model: Model<State>;
-  readonly version: GenerationName;
+  readonly version: Generation;
   readonly startMs: Ms;
   /** Of its partitions. */
   readonly names: readonly string[];

@@ -3,16 +3,15 @@ import type { SimulationEvent } from '#core/event';
 import type { BrokerId, EndPoint, Ms } from '#core/ids';
 import type { ClusterView, LogEnd } from '#core/view';
 import { splitPartitionName } from '#core/partition-name';
-import type { KafkaBehaviour } from '../config-schema';
 import { settingsOf } from '../defaults';
-import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../versions';
+import { generationOf, GENERATIONS, type Generation } from '../versions';
 
 /** A simulated event, and what is needed to word it as Kafka would. */
 export interface Scene {
   readonly event: SimulationEvent;
   readonly before: ClusterView<LogEnd>;
   readonly after: ClusterView<LogEnd>;
-  readonly version: GenerationName;
+  readonly version: Generation;
   /** The model time at which the run's clock shows 0. */
   readonly startMs: Ms;
   /** The partition that the views show, as in `orders-2`; only in a run with several. */
@@ -103,18 +102,13 @@ export function partitionLine(scene: Scene, broker: BrokerId, message: string): 
   return serverLine(broker, `${prefix} ${message}`, 'kafka.cluster.Partition');
 }
 
-/** The version whose rules are closest to the run's; the newest of several. */
-export function versionOfRun(config: ClusterConfig): GenerationName {
-  const { behaviour } = settingsOf(config);
-  const switches = Object.keys(GENERATIONS['0.10']) as (keyof KafkaBehaviour)[];
-  const distance = (name: GenerationName): number =>
-    switches.filter((key) => (behaviour[key] ?? false) !== (GENERATIONS[name][key] ?? false))
-      .length;
-  return GENERATION_NAMES.reduce((best, name) => (distance(name) <= distance(best) ? name : best));
+/** The version whose wording a run's lines have. */
+export function versionOfRun(config: ClusterConfig): Generation {
+  return generationOf(settingsOf(config).behaviour);
 }
 
-export function isSince({ version }: Scene, first: GenerationName): boolean {
-  return GENERATION_NAMES.indexOf(version) >= GENERATION_NAMES.indexOf(first);
+export function isSince({ version }: Scene, first: Generation): boolean {
+  return GENERATIONS.indexOf(version) >= GENERATIONS.indexOf(first);
 }
 
 export function usesKRaft(scene: Scene): boolean {

@@ -83,7 +83,8 @@ export function storedSentence(event: FollowerFetched, before: ClusterView): str
   const { broker, leader, fetchOffset, batches } = event;
   const values = batches.flatMap((batch) => batch.values);
   if (values.length === 0) return t().nothingNew(broker, leader);
-  const place = offsetsNamed({ from: fetchOffset, to: fetchOffset + values.length });
+  const from = batches[0]?.baseOffset ?? fetchOffset;
+  const place = offsetsNamed({ from, to: from + values.length });
   return t().appends(broker, quoted(values), senderNamed(event, before), place);
 }
 

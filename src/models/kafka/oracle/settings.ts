@@ -1,6 +1,6 @@
 import type { ClusterConfig } from '#core/model';
 import { kafkaDefaults } from '../defaults';
-import { generationOf } from '../versions';
+import { rulesOf } from '../versions';
 import type { Recording, RunHead } from './recording';
 import { zooKeeperSessionMs } from './zookeeper';
 
@@ -17,7 +17,7 @@ export function configOf(recording: Recording): ClusterConfig {
   const { head } = recording;
   const { brokers, topic } = head;
   const defaults = kafkaDefaults(brokers);
-  const behaviour = generationOf(head.kafka);
+  const behaviour = rulesOf(head.kafka);
   return {
     brokers,
     minInsyncReplicas: topic.minInsyncReplicas,

@@ -17,11 +17,11 @@
 
 import type { BrokerId, PartitionIndex } from '#core/ids';
 import type { ErrorCode } from '#core/error-codes';
-import { batchesAbove, boundaryAt, type Batch, type Log } from '#core/log';
+import { batchesAbove, type Batch, type Log } from '#core/log';
 import { because, compare, compareKnown, type Comparison, type Why } from '#core/why';
 import { endOffsetFor } from './epoch-cache';
 import type { FetchRead, FetchResponse, FetchRequest } from '../protocol';
-import { deletedRecordsOf } from './log-start';
+import { deletedRecordsOf, firstFetchOffset } from './log-start';
 import type { Sim } from '../sim';
 import { brokerState, replicaState, type KafkaState } from '../state';
 import { partitionOf, scopedTo } from '../topics/scope';
@@ -75,8 +75,7 @@ export function readForFollower(
     return failed('UNKNOWN_LEADER_EPOCH', because('FF-2.6'));
   }
   const deleted = deletedRecordsOf(disk);
-  // A batch is copied whole, even if the log starts inside it.
-  if (deleted !== undefined && request.fetchOffset < boundaryAt(disk.log, deleted.logStartOffset)) {
+  if (deleted !== undefined && request.fetchOffset < firstFetchOffset(state.settings, deleted)) {
     const kept = compare(
       'fetch offset',
       request.fetchOffset,

@@ -24,6 +24,7 @@ import {
   deletedRecordsOf,
   divergesBelowLogStart,
   followLogStart,
+  restartAtBatch,
   restartAtLogStart,
 } from './log-start';
 import { epochRejection } from './fetch-read';
@@ -189,7 +190,9 @@ export function handleFetchResponse(
       return;
     }
     // A divergence that the leader's epochs no longer show (LS-5) can end inside a batch: UnexpectedAppendOffsetException.
-    if ((reply.batches[0]?.baseOffset ?? Infinity) < disk.log.endOffset) {
+    const [first] = acceptable(sim, reply.batches, request);
+    const overlaps = (reply.batches[0]?.baseOffset ?? Infinity) < disk.log.endOffset;
+    if (overlaps && (first === undefined || !restartAtBatch(sim, brokerId, first))) {
       markPartitionFailed(sim, brokerId, 'exception');
       return;
     }

@@ -18,6 +18,20 @@ describe('the log start offset', () => {
     expect(run.registered.isr).toEqual([1, 2, 3]);
   });
 
+  it('rejects a fetch from below a log start that is inside a batch', () => {
+    const run = new Run({ kafka: { exactLogStart: true } });
+    run.then({ type: 'shutdown', broker: 3 }, clock(5_000), produce('all', 'a', 'b', 'c'));
+    run.then(clock(1_000), { type: 'deleteRecords', before: 2 }, clock(10_000));
+    run.then({ type: 'start', node: 3 }, clock(20_000));
+    expect(run.eventsOf('FetchAnswered').filter(({ follower }) => follower === 3)).toMatchObject([
+      { fetchOffset: 0, error: 'OFFSET_OUT_OF_RANGE' },
+      { fetchOffset: 2, error: null, records: 3 },
+    ]);
+    expect(run.replica(3).disk.log).toEqual(run.replica(1).disk.log);
+    expect(starts(run)).toEqual([2, 2, 2]);
+    expect(run.registered.isr).toEqual([1, 2, 3]);
+  });
+
   it('moves back when a broker crashes before the checkpoint', () => {
     const run = new Run().then(produce('all', 'a'), clock(1_000));
     run.then({ type: 'deleteRecords', before: -1 }, clock(2_000));

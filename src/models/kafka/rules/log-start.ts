@@ -6,8 +6,18 @@
 // - LS-8 The log start offset can move back (LogLoader.load)
 
 import type { BrokerId, Ms, Offset } from '#core/ids';
-import { boundaryAt, firstDifference, truncateTo } from '#core/log';
+import {
+  batchesAbove,
+  boundaryAt,
+  firstDifference,
+  recordsBelow,
+  type Batch,
+  type Log,
+} from '#core/log';
+import { countDeletion } from '#core/tally';
 import { because, compare, type Why } from '#core/why';
+import { setTally, tallyOf } from '../clients/store';
+import type { KafkaSettings } from '../config-schema';
 import type { DeletedRecords } from '../protocol';
 import type { LogStartAdvanced } from '../replica-events';
 import type { Sim } from '../sim';
@@ -24,10 +34,15 @@ export function advanceLogStart(
   broker: BrokerId,
   { to, cause, why }: Pick<LogStartAdvanced, 'to' | 'cause'> & { why: Why },
 ): void {
-  const { logStart = AT_ZERO, epochs } = sim.replica(broker).disk;
+  const { logStart = AT_ZERO, epochs, log } = sim.replica(broker).disk;
   const from = logStart.offset;
   if (to <= from) return;
   sim.updateDisk(broker, { logStart: { ...logStart, offset: to }, epochs: epochsFrom(epochs, to) });
+  if (cause !== 'leader' && sim.state.settings.exactLogStart === true) {
+    const deleted = batchesAbove(log, from).filter(({ nextOffset }) => nextOffset <= to);
+    const ids = deleted.flatMap(({ record }) => record ?? []);
+    if (ids.length > 0) setTally(sim, countDeletion(tallyOf(sim), ids));
+  }
   sim.emit({ type: 'LogStartAdvanced', broker, from, to, cause }, why);
 }
 
@@ -79,32 +94,53 @@ export function divergesBelowLogStart(
   return firstDifference(disk.log, log) !== null;
 }
 
-/** LS-6: a follower discards its log and continues at the batch that holds the leader's log start offset. */
-export function restartAtLogStart(
-  sim: Sim,
-  broker: BrokerId,
+/** LS-6: the lowest offset from which a leader serves a follower. */
+export function firstFetchOffset(
+  { exactLogStart }: KafkaSettings,
   { logStartOffset, log }: DeletedRecords,
-): void {
+): Offset {
+  return exactLogStart === true ? logStartOffset : boundaryAt(log, logStartOffset);
+}
+
+/** LS-6: a follower discards its log and continues at the leader's log start offset. */
+export function restartAtLogStart(sim: Sim, broker: BrokerId, deleted: DeletedRecords): void {
   const { disk } = sim.replica(broker);
-  const to = boundaryAt(log, logStartOffset);
+  const to = firstFetchOffset(sim.state.settings, deleted);
   const behind = compare(
     'own LEO',
     disk.log.endOffset,
     '<=',
     'log start offset of the leader',
-    logStartOffset,
+    deleted.logStartOffset,
   );
-  sim.updateDisk(broker, {
-    log: truncateTo(log, to),
-    epochs: [],
-    producers: [],
-    logStart: { offset: to, checkpointed: to, segmentOffset: to },
-  });
-  sim.updateReplica(broker, { highWatermark: to });
+  startEmptyAt(sim, broker, deleted.log, to);
   sim.emit(
     { type: 'LogStartAdvanced', broker, from: logStartOf(disk), to, cause: 'behindLeader' },
     because('LS-6', behind),
   );
+}
+
+/**
+ * LS-6: a batch is copied whole, so an empty log that starts inside the fetched batch starts again at that batch's first
+ * offset (Partition.appendRecordsToFollowerOrFutureReplica). False if the log is not empty.
+ */
+export function restartAtBatch(sim: Sim, broker: BrokerId, { baseOffset }: Batch): boolean {
+  const { disk } = sim.replica(broker);
+  if (sim.state.settings.exactLogStart !== true || logStartOf(disk) < disk.log.endOffset)
+    return false;
+  startEmptyAt(sim, broker, disk.log, baseOffset);
+  return true;
+}
+
+/** A log has no gaps, so the records of `deleted` below `offset` fill the place of those that the replica never had. */
+function startEmptyAt(sim: Sim, broker: BrokerId, deleted: Log, offset: Offset): void {
+  sim.updateDisk(broker, {
+    log: recordsBelow(deleted, offset),
+    epochs: [],
+    producers: [],
+    logStart: { offset, checkpointed: offset, segmentOffset: offset },
+  });
+  sim.updateReplica(broker, { highWatermark: offset });
 }
 
 /** LS-8: the change to a disk whose log is truncated to `offset`. */

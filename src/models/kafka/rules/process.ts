@@ -37,6 +37,7 @@ import { producersOf } from './idempotence';
 import { checkpointLogStart, recoveredLogStart } from './log-start';
 import { partsOf, type Content, type Message } from '../protocol';
 import { nextRebalance } from './leader-rebalance';
+import type { ProduceContent } from '../protocol';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
 import {
@@ -212,11 +213,17 @@ function abandonWaiters(sim: Sim, brokerId: BrokerId, replicas: readonly Replica
   });
 }
 
-function abandon(sim: Sim, brokerId: BrokerId, waiters: readonly { request: number }[]): void {
-  for (const { request } of waiters) {
+function abandon(
+  sim: Sim,
+  brokerId: BrokerId,
+  requests: readonly (Pick<ProduceContent, 'request' | 'values'> &
+    Partial<Pick<ProduceContent, 'acks'>>)[],
+): void {
+  for (const { request, values, acks } of requests) {
     // A simulated producer notices the broken connection by itself (PC-8).
     if (isClientRequest(request)) continue;
-    sim.emit({ type: 'ProduceAbandoned', request }, because('0.4'), brokerId);
+    const lost = acks === '0' && { lostValues: values };
+    sim.emit({ type: 'ProduceAbandoned', request, ...lost }, because('0.4'), brokerId);
   }
 }
 

@@ -48,7 +48,8 @@ export function serveRegistration(sim: Sim, content: RegistrationContent): void 
     accept(sim, broker, incarnation, stored.brokerEpoch);
     return;
   }
-  if (stored !== undefined && session !== undefined) {
+  const hasEnded = stored?.fenced === true && sim.behaviour.fencingEndsSession === true;
+  if (stored !== undefined && session !== undefined && !hasEnded) {
     const { brokerSessionTimeoutMs, brokerHeartbeatIntervalMs } = sim.state.settings;
     const silence = sim.nowMs - session.contactMs;
     const over = compare(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { KAFKA_4_4 } from '../defaults';
-import { GENERATIONS } from '../versions';
+import { rulesOf } from '../versions';
 import { INVARIANTS } from '../invariants/index';
 import { VIOLATIONS } from '../testing/violations';
 
@@ -19,11 +19,11 @@ describe('a switch that is as in older versions', () => {
 
 describe('the generations', () => {
   it('end with 4.4, and what a version has as 4.4 has it stays so', () => {
-    expect(GENERATIONS['4.4']).toBe(KAFKA_4_4);
+    expect(rulesOf('4.4')).toEqual(KAFKA_4_4);
     const names = ['0.10', '0.11', '2.0', '2.7', '3.6', '4.0', '4.4'] as const;
     const settled = names.map((name) =>
       VIOLATIONS.map(({ switched }) => switched).filter(
-        (key) => GENERATIONS[name][key] === KAFKA_4_4[key],
+        (key) => rulesOf(name)[key] === KAFKA_4_4[key],
       ),
     );
     settled.forEach((switches, index) => {

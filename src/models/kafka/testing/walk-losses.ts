@@ -4,7 +4,7 @@ import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';
-import { GENERATIONS } from '../versions';
+import { rulesOf, GENERATIONS } from '../versions';
 import { anyWalk, walk } from './walk';
 import { ACTIONS } from './walk-actions';
 import { anyCluster, withTopics } from './walk-clusters';
@@ -23,12 +23,15 @@ function careless(clusters: fc.Arbitrary<KafkaConfig>): fc.Arbitrary<KafkaConfig
   return fc
     .record({
       config: fc.oneof(clusters, clusters, withOperations(withTopics(clusters))),
-      behaviour: fc.constantFrom(...Object.values(GENERATIONS), GENERATIONS['4.4']),
+      behaviour: fc.constantFrom(...GENERATIONS.map((name) => rulesOf(name)), rulesOf('4.4')),
       orderedConnections: fc.boolean(),
       producer: fc.option(anyProducer, { freq: 3 }),
     })
     .map(({ config, producer, ...settings }) => {
-      const cluster = { ...config, kafka: { ...settingsOf(config), ...settings } };
+      const cluster = {
+        ...config,
+        kafka: { ...settingsOf(config), ...settings, exactLogStart: true },
+      };
       if (producer === null) return cluster;
       const isIdempotent = producer['enable.idempotence'] && producer.acks === 'all';
       const own = { ...producer, 'enable.idempotence': isIdempotent };
@@ -49,6 +52,7 @@ const HARMFUL: Readonly<Record<string, Move>> = {
   dropMessage: { ...ACTIONS.dropMessage, weight: 10 },
   isolate: OPERATIONS.isolate,
   failLogDir: OPERATIONS.failLogDir,
+  deleteRecords: OPERATIONS.deleteRecords,
   reassign: { ...OPERATIONS.reassign, weight: 3 },
 };
 

@@ -14,6 +14,7 @@ import { aligned } from '#cli/aligned';
 import type { JudgedRow } from './check-jobs';
 import type { ChosenSettings } from './check-settings';
 import { changeText, settingLines, settingsJson } from './check-settings-output';
+import { nearestVersion } from '#models/kafka/versions';
 import { zoneName } from '#i18n/zone-name';
 
 /** "unknown" is neither false nor falsy. */
@@ -56,6 +57,8 @@ export function dependenceText(
   settings: CheckSettings,
   { result, dependence }: JudgedRow,
 ): string | null {
+  if (dependence.kind === 'unknownVersion')
+    return `No loss was found in Kafka ${nearestVersion(settings.kafka)}, but the rules of ${settings.kafka} are not known.`;
   if (verdictOf(result, dependence) === 'uncertain')
     return 'Not every value of the uncertain settings could be searched, so a loss is still possible.';
   if (dependence.kind === 'ephemeral')

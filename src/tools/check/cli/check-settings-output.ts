@@ -10,7 +10,7 @@ import {
 } from '../settings';
 import settingsText from '#texts/settings-text';
 import { placeText, type Origin, type SettingsReading } from '../settings-text/read-settings';
-import { SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
+import { reasonWithoutText, SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
 import { oneLine } from '#i18n/user-text';
 import { aligned } from '#cli/aligned';
 import type { ChosenSettings } from './check-settings';
@@ -35,7 +35,7 @@ export function changeText(change: Partial<CheckSettings>): string {
     .join(' and ');
 }
 
-export function settingsJson({ settings, reading }: ChosenSettings) {
+export function settingsJson({ settings, alternatives }: ChosenSettings) {
   const shown = effective(settings);
   return {
     /**
@@ -44,7 +44,7 @@ export function settingsJson({ settings, reading }: ChosenSettings) {
      */
     settings: Object.fromEntries(SETTING_NAMES.map((name) => [name, shown[name]])),
     /** The names of the settings whose value is only assumed. */
-    uncertain: SETTING_NAMES.filter((name) => reading?.alternatives[name] !== undefined),
+    uncertain: SETTING_NAMES.filter((name) => alternatives[name] !== undefined),
   };
 }
 
@@ -61,7 +61,8 @@ export function caveatsOf(settings: CheckSettings): readonly string[] {
   ];
 }
 
-export function settingLines({ settings, reading }: ChosenSettings): readonly string[] {
+export function settingLines(chosen: ChosenSettings): readonly string[] {
+  const { settings, alternatives, reading } = chosen;
   const shown = effective(settings);
   return [
     ...caveatsOf(settings).flatMap((caveat) => [caveat, '']),
@@ -69,17 +70,18 @@ export function settingLines({ settings, reading }: ChosenSettings): readonly st
       SETTING_NAMES.map((name) => [
         LABELS[name],
         String(shown[name]),
-        reading === null ? '' : originText(reading.origins[name]),
+        name in alternatives ? 'UNCERTAIN' : originText(reading?.origins[name]),
       ]),
     ),
-    ...(reading === null ? [] : [...scopeLines(reading), ...questionLines(reading)]),
+    ...(reading === null ? [] : scopeLines(reading)),
+    ...questionLines(chosen),
   ];
 }
 
-function originText(origin: Origin): string {
-  if (origin.kind === 'read') return oneLine(placeText(origin.place));
-  if (origin.kind === 'default') return `${origin.of}’s default`;
-  return origin.kind === 'given' ? 'option' : 'UNCERTAIN';
+function originText(origin: Origin | undefined): string {
+  if (origin?.kind === 'read') return oneLine(placeText(origin.place));
+  if (origin?.kind === 'default') return `${origin.of}’s default`;
+  return origin?.kind === 'given' ? 'option' : '';
 }
 
 /** What of the text was checked, and what was not. */
@@ -101,15 +103,16 @@ function nameList(names: readonly string[]): string {
   return oneLine(names.slice(0, NAMES_LISTED).join(', ')) + (more > 0 ? ` and ${more} more` : '');
 }
 
-function questionLines({ settings, origins, alternatives }: SettingsReading): readonly string[] {
+function questionLines({ settings, alternatives, reading }: ChosenSettings): readonly string[] {
   return uncertainNames(alternatives).flatMap((name) => {
-    const origin = origins[name];
+    const origin = reading?.origins[name];
+    const reason = origin?.kind === 'uncertain' ? origin.reason : reasonWithoutText(settings, name);
     const options = [settings[name], ...(alternatives[name] ?? [])].map(
       (value) => `--${parameterOf(name)} ${String(value)}`,
     );
     return [
       '',
-      `The setting “${LABELS[name]}” is uncertain. ${origin.kind === 'uncertain' ? oneLine(origin.reason) : ''}`,
+      `The setting “${LABELS[name]}” is uncertain. ${oneLine(reason)}`,
       `  To find out: ${SETTLING_COMMANDS[name](settings.kafka)}`,
       `  Then pass the value, as in ${options.join(' or ')}.`,
     ];

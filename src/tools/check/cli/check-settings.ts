@@ -1,15 +1,18 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { CHOICES, parameterOf, parseSetting, readQuery, SETTING_NAMES } from '../link-settings';
 import {
+  alternativesAfter,
   DEFAULT_SETTINGS,
-  isAtLeast,
   withChange,
+  withVersionDoubt,
   type Alternatives,
   type CheckSettings,
   type SettingName,
 } from '../settings';
 import { findSettings, type Finding } from '../settings-text/findings';
 import { resolveSettings, type SettingsReading } from '../settings-text/read-settings';
+import { warningsAfter, warningText } from '../warnings';
+import { isAtLeast } from '#models/kafka/versions';
 import { InputError } from '#core/model';
 import { decodeText } from '#files/decode';
 import { linkRouteOf } from '#files/link-route';
@@ -46,7 +49,7 @@ export function withSwitchValues(args: readonly string[]): readonly string[] {
 export interface ChosenSettings {
   readonly settings: CheckSettings;
   readonly alternatives: Alternatives;
-  /** Null without a file. No setting is uncertain then. */
+  /** Null without a file. */
   readonly reading: SettingsReading | null;
 }
 
@@ -63,11 +66,11 @@ export async function settingsFrom(
   if (file === undefined || link?.page === 'check') {
     if ((topic ?? producer) !== undefined)
       throw new UsageError('--topic and --producer choose among those of a file. Name the file.');
-    const settings = withChange(DEFAULT_SETTINGS, {
-      ...(link !== null && linkSettings(link.id)),
-      ...given,
-    });
-    const alternatives = readQuery(link?.id ?? '').storage;
+    const linked = readLink(link?.id ?? '');
+    const settings = withChange(DEFAULT_SETTINGS, { ...linked.given, ...given });
+    const alternatives = withVersionDoubt(settings, alternativesAfter(linked.alternatives, given));
+    for (const warning of warningsAfter(linked.warnings, given))
+      context.warn(`isrscope: ${warningText(warning)}`);
     return { settings: checked(settings, given), alternatives, reading: null };
   }
   if (link !== null && !existsSync(file)) throw wrongLinkError(link);
@@ -135,10 +138,10 @@ async function textOf(file: string, context: Context): Promise<string> {
 }
 
 /** The page falls back on a default, but a script must not check other settings than it asked for. */
-function linkSettings(query: string): Partial<CheckSettings> {
-  const { given, rejected } = readQuery(query);
-  if (rejected[0] === undefined) return given;
-  const { parameter, text, name } = rejected[0];
+function readLink(query: string): ReturnType<typeof readQuery> {
+  const linked = readQuery(query);
+  if (linked.rejected[0] === undefined) return linked;
+  const { parameter, text, name } = linked.rejected[0];
   throw new CliError(
     name === undefined
       ? `The link has an unknown parameter, “${oneLine(parameter)}”.`

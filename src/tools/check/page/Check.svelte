@@ -1,31 +1,25 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { readQuery } from '../link-settings';
+  import { queryOf, readQuery, type Doubts } from '../link-settings';
   import {
+    alternativesAfter,
     hasTwoVoters,
     needsEveryReplica,
     withSpareReplica,
     rejectsEveryWrite,
     withChange,
-    type Alternatives,
     type CheckSettings,
   } from '../settings';
   import type { Finding } from '../settings-text/findings';
   import settingsText from '#texts/settings-text';
   import { resolveSettings, type Choices } from '../settings-text/read-settings';
   import { uncertainNames } from '../uncertainty';
+  import { warningsAfter, warningText } from '../warnings';
   import { keepFocus } from '#app/ui/keep-focus';
   import BoundsNote from './BoundsNote.svelte';
   import t from '#texts/check-page';
   import Notices from './Notices.svelte';
-  import {
-    pastedTexts,
-    saveAlternatives,
-    savedAlternatives,
-    withChoices,
-    withPersistentStorage,
-    type Pasted,
-  } from './pasted';
+  import { pastedTexts, withChoices, withPersistentStorage, type Pasted } from './pasted';
   import PasteSettings from './PasteSettings.svelte';
   import Questions from './Questions.svelte';
   import ResultTable from './ResultTable.svelte';
@@ -33,7 +27,7 @@
   import { keepTable, runOnly, searchOf } from './searches';
   import SearchStatus from './SearchStatus.svelte';
   import SettingControls from './SettingControls.svelte';
-  import { checkHash, parseQuery, queryOf } from './settings-query';
+  import { checkHash, parseQuery } from './settings-query';
   import SkippedKeys from './SkippedKeys.svelte';
   import { visit } from './visit';
 
@@ -44,14 +38,14 @@
   const reading = $derived(
     pasted === null ? null : resolveSettings(pasted.findings, pasted.choices),
   );
-  let saved = $derived({ ...savedAlternatives(query), ...readQuery(query).storage });
-  const alternatives = $derived(reading?.alternatives ?? saved);
+  const doubts: Doubts = $derived(readQuery(query));
+  const { alternatives } = $derived(doubts);
   const search = $derived(untrackedSearch(settings, alternatives));
   const hasAllResults = $derived(search.rows.every(({ result }) => result !== null));
   const isFinished = $derived(search.status === 'finished');
   const acceptsNothing = $derived(rejectsEveryWrite(settings));
   const warnings = $derived([
-    ...(reading?.problems.map(({ message }) => message) ?? []),
+    ...(reading?.problems.map(({ message }) => message) ?? doubts.warnings.map(warningText)),
     ...(settings.minIsr > settings.replicas &&
     !acceptsNothing &&
     alternatives.replicas === undefined
@@ -60,7 +54,7 @@
     ...(needsEveryReplica(settings)
       ? [settingsText().needsEveryReplica(...withSpareReplica(settings))]
       : []),
-    ...(hasTwoVoters(settings) && reading?.origins.controllers.kind !== 'uncertain'
+    ...(hasTwoVoters(settings) && alternatives.controllers === undefined
       ? [settingsText().twoVoters]
       : []),
   ]);
@@ -70,18 +64,17 @@
     return untrack(() => searchOf(...of));
   }
 
-  function show(next: CheckSettings, open: Alternatives, source: Pasted | null): void {
+  function show(next: CheckSettings, open: Doubts, source: Pasted | null): void {
     const nextQuery = queryOf(next, open);
-    saveAlternatives(nextQuery, open);
     if (source === null) pastedTexts.delete(nextQuery);
     else pastedTexts.set(nextQuery, source);
-    if (nextQuery === query) [pasted, saved] = [source, open];
+    if (nextQuery === query) pasted = source;
     else location.hash = checkHash(nextQuery);
   }
 
   function showText(findings: readonly Finding[], choices: Choices = {}): void {
     const next = resolveSettings(findings, choices);
-    show(next.settings, next.alternatives, { findings, choices });
+    show(next.settings, next, { findings, choices });
   }
 
   function choose(choices: Choices): void {
@@ -91,15 +84,19 @@
   /** A value that the user gives is certain. */
   function change(given: Partial<CheckSettings>): void {
     if (pasted === null) {
-      const open = Object.entries(alternatives).filter(([name]) => !(name in given));
-      show(withChange(settings, given), Object.fromEntries(open), null);
+      const open = {
+        alternatives: alternativesAfter(alternatives, given),
+        warnings: warningsAfter(doubts.warnings, given),
+      };
+      show(withChange(settings, given), open, null);
     } else choose({ given });
   }
 
   function usePersistentStorage(): void {
     if (pasted === null) {
-      const open = Object.entries(alternatives).filter(([name]) => name !== 'isEphemeral');
-      show(settings, Object.fromEntries(open), null);
+      const open = alternativesAfter(alternatives, { isEphemeral: false });
+      const others = doubts.warnings.filter(({ kind }) => kind !== 'ephemeral');
+      show(settings, { alternatives: open, warnings: others }, null);
     } else showText(withPersistentStorage(pasted.findings), pasted.choices);
   }
 

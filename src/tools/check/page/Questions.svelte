@@ -2,7 +2,12 @@
   import { CHOICES } from '../link-settings';
   import type { CheckSettings, SettingName } from '../settings';
   import type { SettingsReading } from '../settings-text/read-settings';
-  import { decidingNames, SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
+  import {
+    decidingNames,
+    reasonWithoutText,
+    SETTLING_COMMANDS,
+    uncertainNames,
+  } from '../uncertainty';
   import { keepFocus } from '#app/ui/keep-focus';
   import type { CheckSearch } from './check-search.svelte';
   import t from '#texts/check-questions';
@@ -11,7 +16,7 @@
   /** Asks about the uncertain settings that can change a verdict, one at a time. */
   interface Props {
     readonly search: CheckSearch;
-    /** Null after a reload, which keeps the doubts but not their reasons. */
+    /** Null if the settings come from a URL, which has the doubts but not their reasons. */
     readonly reading: SettingsReading | null;
     readonly onanswer: (given: Partial<CheckSettings>) => void;
   }
@@ -50,7 +55,7 @@
     <div aria-live="polite">
       <h2 {id}>{t()[`${name}Question`]}</h2>
       <p>
-        {origin?.kind === 'uncertain' ? origin.reason : t().notShown}
+        {origin?.kind === 'uncertain' ? origin.reason : reasonWithoutText(settings, name)}
         {answers.length < CHOICES[name].length ? t().otherValues : ''}
       </p>
       <p>{t().findOut} <code>{SETTLING_COMMANDS[name](settings.kafka)}</code></p>
@@ -79,7 +84,6 @@
         </button>
       {/if}
     </div>
-    <small>{t().answerBeforeSharing}</small>
   </section>
 {/if}
 
@@ -94,8 +98,5 @@
   }
   h2 {
     font-size: var(--text-l);
-  }
-  small {
-    flex: 100%;
   }
 </style>

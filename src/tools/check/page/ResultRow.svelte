@@ -51,7 +51,11 @@
         <span class="fine">{dependenceText(settings, result, dependence.change)}</span>
       {:else if judged === 'uncertain' || judged === 'ephemeral'}
         {@render verdict('unfinished', '?', t().unfinished)}
-        <span class="fine">{judged === 'ephemeral' ? t().needsDisks : t().tooUncertain}</span>
+        <span class="fine">
+          {#if judged === 'ephemeral'}{t().needsDisks}
+          {:else if dependence.kind === 'unknownVersion'}{t().unknownRules(settings.kafka)}
+          {:else}{t().tooUncertain}{/if}
+        </span>
       {:else if judged === 'no-loss' && rejectsEveryWrite(settings)}
         {@render verdict('unfinished', '!', t().noWrites)}
       {:else if result.verdict === 'not-applicable'}

@@ -55,9 +55,9 @@ test('a bad URL value and a bad file are explained', async () => {
   await expectText('settings-read', 'acks=0');
 });
 
-test('an uncertain value is asked about, and keeps its rows from being green, also after a reload', async () => {
+test('an uncertain value is asked about, and keeps its rows from being green, also for whoever opens its URL', async () => {
   await paste(
-    'Kafka version: 3.9.0\nzookeeper.connect=zk\ndefault.replication.factor=2\nmin.insync.replicas=2\nssl.key.password=hunter2',
+    'Kafka version: 3.9.0\nzookeeper.connect=zk\ndefault.replication.factor=2\nmin.insync.replicas=2\nssl.key.password=hunter2\nmin.insync.replicas=1\nmin.insync.replicas=2',
   );
   const depends = 'No loss was found if acks=all; can be lost with acks=1.';
   await expect.poll(row('one-crash')).toContain(depends);
@@ -66,7 +66,9 @@ test('an uncertain value is asked about, and keeps its rows from being green, al
   expect(document.body.innerHTML).not.toContain('hunter2');
 
   pastedTexts.clear();
+  sessionStorage.clear();
   await reload();
+  await expectText('check-warnings', 'the last value counts');
   await expect.poll(row('one-crash')).toContain(depends);
   await expectText('check-question', 'Which acks does your producer use?');
   await click(button('acks=all', 'check-question'));

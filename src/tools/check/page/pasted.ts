@@ -1,4 +1,3 @@
-import type { Alternatives } from '../settings';
 import type { Finding } from '../settings-text/findings';
 import type { Choices } from '../settings-text/read-settings';
 
@@ -27,25 +26,3 @@ export function withPersistentStorage(findings: readonly Finding[]): Finding[] {
 
 /** By the queries that they have led to. They are not stored. */
 export const pastedTexts = new Map<string, Pasted>();
-
-const PREFIX = 'isrscope.uncertain/1 ';
-
-/**
- * The URL has only the assumed values, so a reload would turn doubts into green rows. The tab therefore remembers the other
- * values that a query's settings may have, and nothing of the text.
- */
-export function saveAlternatives(query: string, alternatives: Alternatives): void {
-  try {
-    sessionStorage.setItem(PREFIX + query, JSON.stringify(alternatives));
-  } catch {
-    // Until a reload, `pastedTexts` has them.
-  }
-}
-
-export function savedAlternatives(query: string): Alternatives {
-  try {
-    return { ...(JSON.parse(sessionStorage.getItem(PREFIX + query) ?? '{}') as Alternatives) };
-  } catch {
-    return {};
-  }
-}

@@ -1,8 +1,8 @@
+import { queryOf } from '../link-settings';
 import type { Alternatives, CheckSettings } from '../settings';
 import { browserPort, type WorkerPort } from '#rpc/ports';
 import { CheckSearch, type Row } from './check-search.svelte';
 import { readTables, saveTable } from './saved-tables';
-import { queryOf } from './settings-query';
 
 /** Each worker holds the visited states of one row, so more workers would need too much memory. */
 const WORKERS_MAX = 4;
@@ -21,7 +21,7 @@ function startWorker(): WorkerPort {
 }
 
 function keyOf(settings: CheckSettings, alternatives: Alternatives): string {
-  return `${queryOf(settings)} ${JSON.stringify(alternatives)}`;
+  return queryOf(settings, { alternatives });
 }
 
 /** A saved table, or else what does not depend on the alternatives in the last table of the same settings. */

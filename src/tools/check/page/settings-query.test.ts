@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_SETTINGS } from '../settings';
 import { parseRoute } from '#app/ui/routes/route';
-import { CHOICES, SETTING_NAMES } from '../link-settings';
-import { checkHash, parseQuery, queryOf } from './settings-query';
+import { CHOICES, queryOf, SETTING_NAMES } from '../link-settings';
+import { checkHash, parseQuery } from './settings-query';
 
 test('every value of every setting survives the URL', () => {
   for (const name of SETTING_NAMES) {

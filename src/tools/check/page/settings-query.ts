@@ -1,23 +1,11 @@
-import {
-  CHOICES,
-  EPHEMERAL_STORAGE,
-  parameterOf,
-  readQuery,
-  SETTING_NAMES,
-} from '../link-settings';
-import type { Alternatives, CheckSettings } from '../settings';
+import { CHOICES, parameterOf, readQuery, SETTING_NAMES } from '../link-settings';
+import type { CheckSettings } from '../settings';
 import { inQuotes, series } from '#i18n/words';
 import { formatContentRoute } from '#app/ui/routes/content-route';
 import t from '#texts/check-page';
 
 /** Characters of a parameter that a message repeats. */
 const SHOWN_MAX = 30;
-
-/** Every setting is written, so that a link does not depend on the page's defaults. */
-export function queryOf(settings: CheckSettings, { isEphemeral }: Alternatives = {}): string {
-  const parameters = SETTING_NAMES.map((name) => `${parameterOf(name)}=${settings[name]}`);
-  return [...parameters, ...(isEphemeral ? [EPHEMERAL_STORAGE] : [])].join('&');
-}
 
 export function checkHash(query: string): string {
   return formatContentRoute({ page: 'check', id: null, at: null, query });

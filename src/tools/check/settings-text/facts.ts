@@ -1,5 +1,4 @@
-import { kafkaVersionOf } from '#models/kafka/versions';
-import { SETTING_MAX, type CheckSettings } from '../settings';
+import { checkedVersionOf, SETTING_MAX, type CheckSettings } from '../settings';
 import { PRODUCTS } from './products';
 import { releaseOf } from './release';
 import type { Entry } from './syntax/entry';
@@ -14,6 +13,8 @@ export interface Facts extends Omit<CheckSettings, 'controllers'> {
   /** The replicas and the minimum of `__consumer_offsets`. */
   readonly offsetsReplicas: number;
   readonly offsetsMinIsr: number;
+  /** How many replicas Confluent's replica placement keeps in sync. Its observers stay outside the ISR. */
+  readonly placement: number;
   readonly roles: 'broker' | 'controller' | 'both';
   readonly rack: string;
   /** The brokers' pods are spread over zones, which makes no broker aware of its rack. */
@@ -106,7 +107,7 @@ const ACKS_NAMES = new Map(
 const count = (max: number) => (text: string) =>
   /^\+?\d+$/.test(text) && Number(text) >= 1 && Number(text) <= max ? Number(text) : undefined;
 const flag = (text: string) => (/^(?:true|false)$/i.test(text) ? /^t/i.test(text) : undefined);
-const version = (text: string) => kafkaVersionOf(releaseOf(text) ?? '') ?? undefined;
+const version = (text: string) => checkedVersionOf(releaseOf(text) ?? '') ?? undefined;
 
 /** Each returns undefined for a value that is not valid. */
 const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefined } = {
@@ -118,6 +119,7 @@ const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefi
   minIsr: count(SETTING_MAX.minIsr),
   offsetsReplicas: count(Infinity),
   offsetsMinIsr: count(Infinity),
+  placement: count(SETTING_MAX.replicas),
   zones: count(SETTING_MAX.zones),
   rack: (text) => (/^\w[\w./ -]*$|^\/[\w/-]+$/.test(text) ? text : undefined),
   roles(text) {

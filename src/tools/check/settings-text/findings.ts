@@ -4,6 +4,7 @@
 import type { Finding, Owner } from './facts';
 import { emptyDirOf, generalStatements, spreadOf } from './owners/general';
 import { nodesOf, platformNodes, runsKafka } from './owners/nodes';
+import { placementsOf } from './owners/placement';
 import { producersOf } from './owners/producers';
 import { withoutDisabled } from './owners/sections';
 import { skippedOf } from './owners/skipped';
@@ -67,6 +68,7 @@ function ownersOfPart(part: Part, units: readonly Unit[], unread: Set<Field>): O
       ...nodesOf(unit, part.name, unread),
     ]),
     ...emptyDirOf(units, code),
+    ...placementsOf(part.lines),
     ...platformNodes(platform, code),
     ...producersOf(
       // Properties and code that were pasted beside a Kafka resource are outside its brokers' settings.

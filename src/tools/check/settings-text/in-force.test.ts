@@ -618,3 +618,36 @@ test.each([
 test('Koperator’s ZooKeeper addresses settle the controllers', () => {
   expectInForce('controllers=dedicated', 'kind: KafkaCluster\nspec:\n  zkAddresses: [a]');
 });
+
+describe('a replica placement makes the number of replicas uncertain', () => {
+  const JSON_TEXT =
+    '{"version":2,"replicas":[{"count":1,"constraints":{"rack":"a"}},{"count":1,"constraints":{"rack":"b"}}],"observers":[{"count":2,"constraints":{"rack":"c"}}]}';
+  const FOUR = 'default.replication.factor=4\n';
+  const topic = (configs: string, row = '') =>
+    `Topic: t\tPartitionCount: 1\tReplicationFactor: 4\tConfigs: ${configs}\n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3,4\tIsr: 1,2${row}`;
+
+  test.each([
+    `${FOUR}confluent.log.placement.constraints=${JSON_TEXT}`,
+    compose(
+      APACHE,
+      'KAFKA_DEFAULT_REPLICATION_FACTOR=4',
+      `KAFKA_CONFLUENT_LOG_PLACEMENT_CONSTRAINTS=${JSON_TEXT}`,
+    ),
+    topic(`min.insync.replicas=1,confluent.placement.constraints=${JSON_TEXT}`),
+    topic('min.insync.replicas=1', '\tOffline: \tObservers: 3,4'),
+  ])('%s', (text) => {
+    expectInForce('replicas=2|4', text);
+  });
+
+  test('whose JSON is elsewhere', () => {
+    expectInForce('replicas=4|1|3', `${FOUR}confluent.log.placement.constraints=\${PLACEMENT}`);
+  });
+
+  test.each([
+    `${FOUR}confluent.log.placement.constraints=`,
+    `${FOUR}# confluent.log.placement.constraints=${JSON_TEXT}`,
+    topic('confluent.placement.constraints=,min.insync.replicas=1', '\tOffline: \tObservers: '),
+  ])('but not %s', (text) => {
+    expectInForce('replicas=4', text);
+  });
+});

@@ -4,13 +4,27 @@
 // not read. A chart's values are assumed, as uncertain. An invalid value is an error that names its line.
 
 import { effective, type Alternatives, type CheckSettings, type SettingName } from '../settings';
+import type { Warning } from '../warnings';
 import type { Finding } from './facts';
 import t from '#texts/settings-text';
 import { inheritedValue } from './resolve/brokers';
-import { producersOf, topicsOf } from './resolve/candidates';
+import { producersOf, topicsOf, withPlacement } from './resolve/candidates';
 import { withChartValue, withPlaceholdersFilled } from './resolve/charts';
-import { controllersOf, elrOf, managedZonesOf, rackZonesOf, versionOf } from './resolve/cluster';
-import { offsetsWarning, problemsIn, textError, type SettingsProblem } from './resolve/problems';
+import {
+  controllersOf,
+  elrOf,
+  managedZonesOf,
+  rackZonesOf,
+  versionOf,
+  withUnknownRules,
+} from './resolve/cluster';
+import {
+  offsetsWarning,
+  problemsIn,
+  textError,
+  warn,
+  type SettingsProblem,
+} from './resolve/problems';
 import {
   allRead,
   asGiven,
@@ -51,6 +65,8 @@ export interface SettingsReading {
   /** Of the settings, it has exactly the uncertain ones. */
   readonly alternatives: Alternatives;
   readonly problems: readonly SettingsProblem[];
+  /** The problems that are warnings, as a link carries them. */
+  readonly warnings: readonly Warning[];
   readonly topics: Candidates;
   readonly producers: Candidates;
   /** The names of keys that were not read. Those that resemble a checked key come first. */
@@ -70,7 +86,7 @@ export function resolveSettings(
     asGiven<CheckSettings[Name]>(given[name]) ??
     withSimilarKeys(findings, name, withChartValue(findings, name, value));
 
-  const kafka = settle('kafka', versionOf(findings));
+  const kafka = withUnknownRules(settle('kafka', versionOf(findings)));
   const elr = settle('elr', elrOf(findings, kafka.value));
   const zones = asGiven(given.zones) ?? managedZonesOf(findings);
   const cluster = { kafka, elr, zones };
@@ -89,7 +105,7 @@ export function resolveSettings(
   };
   const [topic = inherited, topics] = choose(topicsOf(findings, inherited, given), choices.topic);
   const [producer, producers] = choose(producersOf(findings), choices.producer);
-  const replicas = settle('replicas', topic.replicas);
+  const replicas = settle('replicas', withPlacement(findings, topic.replicas));
   const acks = settle('acks', producer?.acks ?? unknown('acks', t().noProducer('acks')));
   const idempotence = settle(
     'idempotence',
@@ -133,6 +149,7 @@ export function resolveSettings(
       ...(allRead(findings, 'ephemeral').length > 0 && { isEphemeral: true }),
     },
     problems,
+    warnings: problems.flatMap(({ warning }) => warning ?? []),
     topics,
     producers,
     skipped: skippedKeys(findings),
@@ -170,13 +187,9 @@ function withSimilarKeys<Name extends SettingName>(
 function warningsOn({ replicas, acks, idempotence }: Values): SettingsProblem[] {
   const warnings: SettingsProblem[] = [];
   if (replicas.origin.kind === 'default' && replicas.value === 1)
-    warnings.push({ severity: 'warning', setting: 'replicas', message: t().noReplicationFactor });
+    warnings.push(warn('noReplicationFactor', 'replicas'));
   if (idempotence.origin.kind === 'read' && idempotence.value && acks.value !== 'all')
-    warnings.push({
-      severity: 'warning',
-      setting: 'idempotence',
-      message: t().idempotenceNeedsAcksAll(acks.value),
-    });
+    warnings.push(warn('idempotenceNeedsAcksAll', 'idempotence', acks.value));
   return warnings;
 }
 

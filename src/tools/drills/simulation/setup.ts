@@ -3,7 +3,7 @@ import type { Command } from '#core/command';
 import type { KafkaConfig } from '#models/kafka/config-schema';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import { keysOfPartitions } from '#models/kafka/topics/key-partition';
-import { GENERATIONS } from '#models/kafka/versions';
+import { rulesOf } from '#models/kafka/versions';
 import type { Drill, Script, Timed } from '../drill';
 import { BROKERS, type Variant } from '../variant';
 
@@ -16,7 +16,7 @@ export function configOf({ version }: Drill, variant: Variant, script: Script): 
   const kafka = {
     topics: [main, side],
     zones,
-    behaviour: GENERATIONS[version],
+    behaviour: rulesOf(version),
     startAtRest: true,
     startMs: START_MS,
     // Before 3.7, the model has no broker with several log directories.

@@ -11,6 +11,7 @@ import {
 } from '../evidence';
 import {
   isBelowMinIsr,
+  mayRejectEveryWrite,
   missingFromIsr,
   partitionName,
   without,
@@ -68,6 +69,8 @@ export interface Layout {
   readonly deleted: readonly PartitionId[];
   /** No line shows them without a leader, but every broker of their last ISR left, and none is logged as back. */
   readonly presumedOffline: readonly PartitionId[];
+  /** Their minimum exceeds their replicas, and the input does not show whether this Kafka caps it. */
+  readonly mayRejectWrites: readonly PartitionId[];
   readonly reassignments: readonly Reassignment[];
   /** The topics that the input knows only by their ids. */
   readonly unnamedTopics: readonly string[];
@@ -91,6 +94,7 @@ export function byIdList<Value>(valueOf: (name: IdList) => Value): Record<IdList
     notDescribed: valueOf('notDescribed'),
     deleted: valueOf('deleted'),
     presumedOffline: valueOf('presumedOffline'),
+    mayRejectWrites: valueOf('mayRejectWrites'),
   };
 }
 
@@ -137,6 +141,7 @@ export class LayoutBuilder {
     if (reassignment !== null) this.reassignments.push(reassignment);
     if (isOutdated) this.lists.outdated.push(id);
     if (isPresumed) this.lists.presumedOffline.push(id);
+    if (main !== null && mayRejectEveryWrite(main, evidence)) this.lists.mayRejectWrites.push(id);
     if (isDisputed || (isPresumed && output !== null)) this.lists.disputed.push(id);
     const isDeleted = evidence.facts.at(-1)?.kind === 'topicDeleted';
     if (isDeleted && last === null) this.lists.deleted.push(id);

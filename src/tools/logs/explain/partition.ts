@@ -90,14 +90,23 @@ export function hadOtherMinIsr({ states, replicas }: PartitionEvidence): boolean
   return states.some((state) => state.predatesMinIsr === true && mayBeShort(state));
 }
 
-/** Whether a partition with a leader rejects acks=all writes. Since Kafka 3.7 the minimum is capped at the replicas. */
+/** Whether a partition with a leader rejects acks=all writes. Null is unknown. */
 export function isBelowMinIsr(state: PartitionState, partition: PartitionEvidence): boolean | null {
   if (state.leader === NO_LEADER) return null;
   if (state.underMinIsr !== null) return state.underMinIsr;
   const minIsr = minIsrOf(state, partition);
   if (state.isr === null || minIsr === null) return null;
-  const replicas = (state.replicas ?? partition.replicas)?.length ?? Infinity;
-  return state.isr.length < Math.min(minIsr.value, replicas);
+  if (state.isr.length >= minIsr.value) return false;
+  if (state.isr.length < ((state.replicas ?? partition.replicas)?.length ?? Infinity)) return true;
+  // The ISR is whole, and the minimum exceeds the replicas. Only a Kafka that caps the minimum prints an ELR.
+  const isCapped = state.elr === null ? partition.capsMinIsr : true;
+  return isCapped === null ? null : !isCapped;
+}
+
+/** Whether the minimum exceeds the replicas, and the input does not show whether Kafka then rejects every acks=all write. */
+export function mayRejectEveryWrite(state: PartitionState, partition: PartitionEvidence): boolean {
+  if (state.leader === NO_LEADER || state.isr === null) return false;
+  return minIsrOf(state, partition) !== null && isBelowMinIsr(state, partition) === null;
 }
 
 /** Whether the line was printed by a tool that asks the cluster, rather than logged when something changed. */

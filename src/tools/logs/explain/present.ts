@@ -5,7 +5,13 @@ import {
   type PartitionState,
   type ToolOutput,
 } from '../evidence';
-import { isBelowMinIsr, isSnapshotLine, missingFromIsr, sameBrokers } from './partition';
+import {
+  isBelowMinIsr,
+  isSnapshotLine,
+  mayRejectEveryWrite,
+  missingFromIsr,
+  sameBrokers,
+} from './partition';
 import { lastAssignment } from './reassignments';
 
 export type Health = 'noLeader' | 'belowMinIsr' | 'underReplicated' | 'healthy' | 'unknown';
@@ -124,7 +130,8 @@ export function healthOf(state: PartitionState | null, partition: PartitionEvide
   if (state.leader === NO_LEADER) return 'noLeader';
   if (isBelowMinIsr(state, partition) === true) return 'belowMinIsr';
   if (missingFromIsr(state).length > 0) return 'underReplicated';
-  if (mayBeOutdated(partition) || isImpossible(state)) return 'unknown';
+  if (mayBeOutdated(partition) || isImpossible(state) || mayRejectEveryWrite(state, partition))
+    return 'unknown';
   return state.leader === null || state.isr === null || state.replicas === null
     ? 'unknown'
     : 'healthy';

@@ -12,7 +12,14 @@ import { incarnationsOf } from './incarnations';
 import { LESSONS, type Lesson } from './lessons';
 import logChanges from '#texts/log-changes';
 import t from '#texts/log-summary';
-import { hadOtherMinIsr, isBelowMinIsr, missingFromIsr, orderedRuns, without } from './partition';
+import {
+  hadOtherMinIsr,
+  isBelowMinIsr,
+  mayRejectEveryWrite,
+  missingFromIsr,
+  orderedRuns,
+  without,
+} from './partition';
 import { healthOf, presentOf } from './present';
 import { belowMinIsr, stateSentence } from './state';
 import { measuredLength, msBetween } from './time';
@@ -283,12 +290,17 @@ function endState(state: PartitionState, partition: PartitionEvidence): readonly
     findings.push(
       finding('warning', t().notBack(brokersNamed([...new Set(absent)])), LESSONS.rejoin),
     );
-  if (isr === null || replicas === null || isBelow) return findings;
-  if (minIsr !== null && minIsr.value > replicas.length) {
-    findings.push(
-      finding('warning', t().minIsrTooHigh(minIsr.value, replicas.length), LESSONS.minIsrTooHigh),
-    );
-  } else if (replicas.length === 1)
+  if (isr === null || replicas === null) return findings;
+  if (minIsr !== null && minIsr.value > replicas.length && missing.length === 0) {
+    const effect = isBelow
+      ? 'rejects'
+      : mayRejectEveryWrite(state, partition)
+        ? 'unknown'
+        : 'capped';
+    const sentence = t().minIsrTooHigh(minIsr.value, replicas.length, effect);
+    findings.push(finding('warning', sentence, LESSONS.minIsrTooHigh));
+  } else if (isBelow) return findings;
+  else if (replicas.length === 1)
     findings.push(finding('warning', t().singleReplica, LESSONS.replicationFactor));
   else if (minIsr?.value === 1 && isr.length === 1)
     findings.push(finding('warning', t().lastInSync, LESSONS.noLeader));

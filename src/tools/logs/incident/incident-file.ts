@@ -13,6 +13,7 @@ import {
   type Sourced,
 } from '../evidence';
 import { brokersOf, type PartitionId } from '../explain/partition';
+import { capsMinIsr } from '../store/version';
 import { Zones } from '../store/zones';
 import { INCIDENT_FILE } from '../tool';
 import { incidentSchema } from './schema';
@@ -71,6 +72,7 @@ function readFields(fields: unknown): Evidence {
     facts: partition.facts.map((fact) => withBlankLines(fact)),
     minIsr: settingOf(partition.minIsr),
     uncleanElection: settingOf(partition.uncleanElection),
+    capsMinIsr: capsMinIsr(settingOf(file.version)),
   }));
   const forms = [
     ...file.brokerEvents,

@@ -240,6 +240,9 @@ export const incidentSchema = v.object({
   /** replica.lag.time.max.ms. */
   lagTimeMs: known(setting(whole(0))),
   /** Only the numbers, since a vendor's suffix could name anything. */
-  version: v.fallback(known(setting(v.pipe(v.string(), v.regex(/^[\d.]{1,20}$/)))), null),
+  version: v.fallback(
+    known(setting(v.pipe(v.string(), v.regex(/^[\d.]{1,20}(?:-ccs|-ce)?$/)))),
+    null,
+  ),
   mode: known(v.picklist(['kraft', 'zookeeper'])),
 });

@@ -1,11 +1,15 @@
 import { CLUSTER_INTERVAL_MIN_MS } from '#core/limits';
-import type { KafkaBehaviour, KafkaConfig, KafkaSettings } from '#models/kafka/config-schema';
-import { kafkaDefaults } from '#models/kafka/defaults';
+import type { KafkaConfig, KafkaSettings } from '#models/kafka/config-schema';
+import { kafkaDefaults, settingsOf } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { sorted } from '#models/kafka/state';
-import { generationOf, GENERATIONS } from '#models/kafka/versions';
+import {
+  isKnownVersion,
+  knownVersionFor,
+  versionOf,
+  versionSettings,
+} from '#models/kafka/versions';
 import { NO_LEADER, type Brokers } from '../evidence';
-import { versionOfRun } from '#models/kafka/log-lines/line';
 import type { Goal, KnownValue } from './goal';
 import { brokersOf, isElectedFromOutside } from './targets';
 
@@ -22,7 +26,6 @@ export function sendIntervalOf({ clients }: KafkaConfig): number {
 export function configsFor(goal: Goal, replicas: Brokers): readonly KafkaConfig[] {
   const { states } = goal;
   const brokers = sorted(brokersOf(goal));
-  const behaviour = behaviourOf(goal);
   const base = kafkaDefinition.defaultConfig;
   const lagMs = goal.lagTimeMs ?? base.replicaLagTimeMaxMs;
   const wantedMs = states.length < LONG_FROM_STATES ? SEND_INTERVAL_MS : LONG_SEND_INTERVAL_MS;
@@ -30,11 +33,13 @@ export function configsFor(goal: Goal, replicas: Brokers): readonly KafkaConfig[
 
   // These two settings decide nothing about leaders and ISRs unless a leader comes from outside the ISR.
   const hasOutsider = states.some((state, index) => isElectedFromOutside(states[index - 1], state));
+  const rules = rulesFor(goal, hasOutsider);
   const leastMinIsr = Math.max(
     1,
     ...states.map(({ underMinIsr, isr }) => (underMinIsr === true ? (isr ?? []).length + 1 : 1)),
   );
-  const elrMinIsrs = hasOutsider && behaviour.eligibleLeaderReplicas ? [2, replicas.length] : [];
+  const elrMinIsrs =
+    hasOutsider && rules.behaviour.eligibleLeaderReplicas ? [2, replicas.length] : [];
   const minIsrs = valuesOf(goal.minIsr, [leastMinIsr, ...elrMinIsrs]).filter(
     (value) => value >= leastMinIsr || goal.minIsr?.certain === true,
   );
@@ -52,11 +57,7 @@ export function configsFor(goal: Goal, replicas: Brokers): readonly KafkaConfig[
         startAtRest: true,
         replicas,
         uncleanLeaderElection,
-        // Only some KRaft versions ignore the setting, and an incident with such an election is not from one of them.
-        behaviour:
-          uncleanLeaderElection && hasOutsider
-            ? { ...behaviour, uncleanElectionSetting: true }
-            : behaviour,
+        ...rules,
       },
       clients: { producers: [{ client: 'producer', intervalMs }], consumers: [] },
     })),
@@ -76,7 +77,9 @@ export function assumedIn(config: KafkaConfig, goal: Goal): readonly string[] {
     ['acks', 'all', null],
   ] as const;
   return [
-    ...(typeof goal.version === 'string' ? [] : [`Kafka ${versionOfRun(config)}`]),
+    ...(isKnownVersion(goal.version ?? '')
+      ? []
+      : [`Kafka ${versionOf(settingsOf(config)).version}`]),
     ...settings
       .filter(([, used, known]) => used !== known)
       .map(([name, used]) => `${name}=${String(used)}`),
@@ -92,7 +95,10 @@ function valuesOf<Value>(
 }
 
 /** The rules of the version that the evidence names, corrected by what its states show. */
-function behaviourOf({ states, version, usesZooKeeper, usesElr }: Goal): KafkaBehaviour {
+function rulesFor(
+  { states, version = null, usesZooKeeper, usesElr }: Goal,
+  hasOutsider: boolean,
+): Pick<KafkaSettings, 'version' | 'behaviour'> {
   const leaderless = states.flatMap(({ leader, isr }) =>
     leader === NO_LEADER && isr ? [isr] : [],
   );
@@ -108,13 +114,16 @@ function behaviourOf({ states, version, usesZooKeeper, usesElr }: Goal): KafkaBe
       return before?.leader === leader && before.leaderEpoch === leaderEpoch - 1;
     });
   const guessed = bumpsEpoch && !hasElr ? '2.7' : keepsLastMember ? '4.0' : '4.4';
-  const rules = typeof version === 'string' ? generationOf(version) : GENERATIONS[guessed];
-  return {
-    ...rules,
+  // A leader from outside the ISR may have been elected through the unclean setting, which not every KRaft version heeds.
+  const mode = usesZooKeeper === true ? 'zookeeper' : hasOutsider ? 'unknown' : 'usual';
+  const named = versionSettings(knownVersionFor(version ?? guessed), mode);
+  const behaviour = {
+    ...named.behaviour,
     ...(bumpsEpoch && !hasElr ? { epochBumpOnShrink: true } : {}),
     ...(hasElr ? { eligibleLeaderReplicas: true, lastKnownLeaderAlive: true } : {}),
     ...(keepsLastMember ? { eligibleLeaderReplicas: false } : {}),
   };
+  return { ...named, behaviour };
 }
 
 /**

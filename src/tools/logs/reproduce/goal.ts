@@ -6,6 +6,7 @@ import {
   type PartitionEvidence,
   type PartitionState,
 } from '../evidence';
+import { apacheVersionOf } from '../store/version';
 import { hadOtherMinIsr } from '../explain/partition';
 import { healthOf, presentOf } from '../explain/present';
 import { msBetween } from '../explain/time';
@@ -99,7 +100,7 @@ export function goalOf(partition: PartitionEvidence, cluster: ClusterEvidence): 
       certain: uncleanElection.certain,
     },
     lagTimeMs: lagTimeMs?.value ?? null,
-    version: /^\d+\.\d+/.exec(version?.value ?? '')?.[0] ?? null,
+    version: version && apacheVersionOf(version.value),
     usesZooKeeper: cluster.mode === 'zookeeper',
     usesElr: states.some(({ elr }) => (elr ?? []).length > 0),
   };

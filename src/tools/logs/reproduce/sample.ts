@@ -6,7 +6,7 @@
 import type { Command } from '#core/command';
 import { groupBy } from '#core/group-by';
 import type { KafkaConfig, KafkaSettings } from '#models/kafka/config-schema';
-import type { GenerationName } from '#models/kafka/versions';
+import type { Generation } from '#models/kafka/versions';
 import { brokersByZone, type Cluster, type Zones } from '../cluster/cluster';
 import type { Brokers } from '../evidence';
 import { partitionName, type PartitionId } from '../explain/partition';
@@ -16,7 +16,7 @@ export type { Effect } from './sample-choice';
 
 /** As a run file may give it: the reader of the file adds Kafka's defaults for the rest. */
 type SampleConfig = Pick<KafkaConfig, 'brokers' | 'replicaLagTimeMaxMs' | 'clients'> & {
-  readonly kafka: Pick<KafkaSettings, 'topics' | 'zones'> & { readonly version: GenerationName };
+  readonly kafka: Pick<KafkaSettings, 'topics' | 'zones'> & { readonly version: Generation };
 };
 
 export interface Sample {

@@ -5,7 +5,7 @@ import { defined } from '#core/testing/defined';
 import { kafkaDefaults } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { wholeOption } from '#models/kafka/testing/whole-option';
-import { GENERATIONS } from '#models/kafka/versions';
+import { rulesOf } from '#models/kafka/versions';
 import { whatIf } from '../cluster/what-if';
 import type { Brokers } from '../evidence';
 import { partitionName } from '../explain/partition';
@@ -86,7 +86,7 @@ function bringAbout({ topics, hasElr, faults }: Scenario): Trial {
       ...kafkaDefaults(BROKERS),
       startAtRest: true,
       topics: topics.map((setup, index) => ({ name: `real${index}`, ...setup })),
-      behaviour: GENERATIONS[hasElr ? '4.4' : '4.0'],
+      behaviour: rulesOf(hasElr ? '4.4' : '4.0'),
       brokerHeartbeatIntervalMs: 400,
       brokerSessionTimeoutMs: 1_600,
       replicaFetchBackoffMs: 200,

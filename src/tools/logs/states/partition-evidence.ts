@@ -27,7 +27,7 @@ const LINES_PER_STATE = 3;
 /** What all partitions of a topic share. */
 export interface TopicEvidence extends Pick<
   PartitionEvidence,
-  'topicId' | 'minIsr' | 'uncleanElection'
+  'topicId' | 'minIsr' | 'uncleanElection' | 'capsMinIsr'
 > {
   readonly minIsrSince: number | null;
   readonly elrClearings: readonly ElrClearing[];
@@ -79,6 +79,7 @@ export function partitionEvidence(
     omittedStates: draft.omittedStates,
     minIsr: unlessOfLaterTopic(topic.minIsr, deletedAt, isDescribed),
     uncleanElection: unlessOfLaterTopic(topic.uncleanElection, deletedAt, isDescribed),
+    capsMinIsr: topic.capsMinIsr,
   };
 }
 

@@ -4,7 +4,7 @@ import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { loadLanguage } from '#i18n/load';
 import { choose, ENGLISH } from '#i18n/texts';
-import { GENERATIONS } from '#models/kafka/versions';
+import { rulesOf } from '#models/kafka/versions';
 import { roundRobinPlacement } from '#models/kafka/zones/placement';
 import { sampled } from '#testing/sweep';
 import type { FrameData } from '#worker/protocol/index';
@@ -332,7 +332,7 @@ describe('a still', () => {
         { name: 'b', minInsyncReplicas: 1, replicas: [[1, 2]] },
       ],
       commands: [{ type: 'crash', node: 1 }, { type: 'crash', node: 2 }, clock(15_000)],
-      behaviour: GENERATIONS['3.6'],
+      behaviour: rulesOf('3.6'),
     });
     const { cards } = clusterPictureOf(momentAt(frames, (each) => each === frames.at(-1)));
     expect(linesOf(cards, 'controller')).toEqual(

@@ -3,6 +3,7 @@ import type { ClusterView } from '#core/view';
 import { modelOf } from '#models/index';
 import type { FieldValues } from '#models/common/command-definition';
 import { configFormOf } from '#models/config-forms';
+import { GENERATIONS } from '#models/kafka/versions';
 import t from '#texts/live-sandbox';
 import { newSandbox } from '../new-sandbox';
 import {
@@ -61,6 +62,8 @@ function versionSetting(run: Cluster, restart: Restart): Setting {
     isCurrent: field === undefined,
     change: () => newSandbox('minikafka'),
   };
+  // The form of all settings has every version.
+  const offered = [...GENERATIONS, field?.start];
   const versions =
     field === undefined
       ? [
@@ -70,11 +73,13 @@ function versionSetting(run: Cluster, restart: Restart): Setting {
             change: () => newSandbox(),
           },
         ]
-      : field.choices.map(({ value, label }) => ({
-          label: label === value ? `Kafka ${value}` : label,
-          isCurrent: value === field.start,
-          change: restart({ generation: value, 'kafka.behaviour.eligibleLeaderReplicas': '' }),
-        }));
+      : field.choices
+          .filter(({ value }) => offered.includes(value))
+          .map(({ value, label }) => ({
+            label: label === value ? `Kafka ${value}` : label,
+            isCurrent: value === field.start,
+            change: restart({ generation: value, 'kafka.behaviour.eligibleLeaderReplicas': '' }),
+          }));
   const choices = [...versions, mini];
   const label = (choices.find(({ isCurrent }) => isCurrent) ?? mini).label;
   return { label, title: t().startsNewCluster, choices };

@@ -1,6 +1,6 @@
 import type { KafkaConfig, KafkaSettings } from '../../config-schema';
 import { kafkaDefaults } from '../../defaults';
-import { generationOf } from '../../versions';
+import { rulesOf } from '../../versions';
 import { Driver } from '../driver';
 import { START_MS } from '../settings';
 import { firstDifference, type Difference } from './difference';
@@ -41,7 +41,7 @@ export function recordedConfig(
       linkMs: 1,
       commitMs: 20,
       metadataMs: brokers.map(() => 2),
-      behaviour: { ...generationOf(kafka), eligibleLeaderReplicas },
+      behaviour: { ...rulesOf(kafka), eligibleLeaderReplicas },
     },
   };
 }

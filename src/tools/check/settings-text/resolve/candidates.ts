@@ -1,6 +1,7 @@
 // The topics and the producers to choose from, least safe first.
 
-import { isAtLeast, type CheckSettings } from '../../settings';
+import { isAtLeast } from '#models/kafka/versions';
+import type { CheckSettings } from '../../settings';
 import type { Finding } from '../facts';
 import { groupBy } from '#core/group-by';
 import t from '#texts/settings-text';
@@ -17,7 +18,9 @@ import {
   placeText,
   possible,
   safety,
+  statementsOn,
   unknown,
+  USUAL,
   type Value,
   type Values,
 } from './value';
@@ -64,6 +67,27 @@ export function topicsOf(
       topic.minIsr.alternatives.length,
     ];
   });
+}
+
+/** A replica placement replaces the replication factor, and its observers do not count towards the ISR. */
+export function withPlacement(
+  findings: readonly Finding[],
+  replicas: Values['replicas'],
+): Values['replicas'] {
+  const placements = findings.flatMap((finding) =>
+    statementsOn(finding, 'placement').map(({ value, line }) => ({
+      value,
+      line,
+      file: finding.file,
+    })),
+  );
+  if (placements[0] === undefined) return replicas;
+  const counts = placements.flatMap(({ value }) => value ?? USUAL.replicas);
+  const values = [...possible(replicas), ...counts];
+  const known = [replicas.value, ...placements.flatMap(({ value }) => value ?? [])];
+  const assumed = Math.min(...known);
+  const base = assumed === replicas.value ? replicas : byDefault(assumed);
+  return doubted(base, values, t().placement(placeText(placements[0])));
 }
 
 function statedValue<Name extends TopicSetting>(

@@ -6,8 +6,10 @@
 // - There is one zone. That is uncertain if racks are on but not listed, pods are spread, or the text shows no broker.
 // - The controllers are uncertain, but dedicated with ZooKeeper and on the platforms that products.ts marks.
 
-import { isAtLeast, SETTING_MAX, type CheckSettings } from '../../settings';
+import { isAtLeast, isKnownVersion, nearestVersion, rulesOf } from '#models/kafka/versions';
+import { SETTING_MAX, type CheckSettings } from '../../settings';
 import type { Finding } from '../facts';
+import checks from '#texts/config-checks';
 import t from '#texts/settings-text';
 import { PRODUCTS, type Platform } from '../products';
 import {
@@ -44,11 +46,18 @@ export function versionOf(findings: readonly Finding[]): Values['kafka'] {
   return protocol ?? doubted(byDefault(newest), [oldest], t().noVersion);
 }
 
+/** A version whose rules are not known is uncertain, even if an option or an answer gives it. */
+export function withUnknownRules(kafka: Values['kafka']): Values['kafka'] {
+  if (isKnownVersion(kafka.value)) return kafka;
+  const nearest = nearestVersion(kafka.value);
+  return doubted(kafka, [nearest], checks().unknownVersion(kafka.value, nearest));
+}
+
 export function elrOf(findings: readonly Finding[], kafka: string): Values['elr'] {
   if (!isAtLeast(kafka, '4.0')) return byDefault(false);
   const read = leastSafe('elr', allRead(findings, 'elr'));
   if (read) return read;
-  if (!isAtLeast(kafka, '4.1')) return byDefault(false);
+  if (!rulesOf(kafka).eligibleLeaderReplicas) return byDefault(false);
   // A newer metadata version proves nothing, because raising it does not enable the feature.
   const older = allRead(findings, 'protocol').find(({ value }) => !isAtLeast(value, '4.1'));
   return older

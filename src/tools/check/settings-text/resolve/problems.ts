@@ -1,4 +1,6 @@
-import { isAtLeast, SETTING_MAX, type SettingName } from '../../settings';
+import { rulesOf } from '#models/kafka/versions';
+import { SETTING_MAX, type SettingName } from '../../settings';
+import { warningText, type Warning } from '../../warnings';
 import { OFFSETS_KEY, type Fact, type Finding, type Statement } from '../facts';
 import { groupBy } from '#core/group-by';
 import t from '#texts/settings-text';
@@ -13,6 +15,8 @@ export interface SettingsProblem {
   readonly setting: SettingName | null;
   /** Whole sentences in the chosen language, which quote nothing but valid values of known keys. */
   readonly message: string;
+  /** A warning's message as data. */
+  readonly warning?: Warning;
 }
 
 /** For each setting and severity. */
@@ -36,6 +40,15 @@ export function textError(message: string): SettingsProblem {
   return { severity: 'error', setting: null, message };
 }
 
+export function warn(
+  kind: Warning['kind'],
+  setting: SettingName | null,
+  ...parameters: Warning['parameters']
+): SettingsProblem {
+  const warning = { kind, setting, parameters };
+  return { severity: 'warning', setting, message: warningText(warning), warning };
+}
+
 /** What is wrong with the text itself. */
 export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
   if (findings.some(({ scope }) => scope === 'unreadable')) {
@@ -56,11 +69,7 @@ export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
     ...finding.statements.flatMap((statement) => flawProblem(statement, finding.file)),
     ...repetitions(finding),
     ...(['ephemeral', 'unconfigured', 'fewRetries'] as const).flatMap((fact) =>
-      statementsOn(finding, fact).map(({ line }): SettingsProblem => ({
-        severity: 'warning',
-        setting: null,
-        message: t()[fact](placeText({ file: finding.file, line })),
-      })),
+      statementsOn(finding, fact).map(({ line }) => warn(fact, null, { file: finding.file, line })),
     ),
   ]);
   const unique = [...new Map(all.map((problem) => [problem.message, problem])).values()];
@@ -79,13 +88,12 @@ export function offsetsWarning(
   const ofTopic = all.filter(({ origin }) => origin.kind === 'read' && origin.key !== OFFSETS_KEY);
   const [fewest] = (ofTopic.length > 0 ? ofTopic : all).toSorted((a, b) => a.value - b.value);
   if (fewest?.origin.kind !== 'read') return [];
-  const place = placeText(fewest.origin.place);
+  const { place } = fewest.origin;
   const minimum = (allRead(findings, 'offsetsMinIsr').at(-1) ?? minIsr).value;
-  const warning = (message: string) => [{ severity: 'warning', setting: null, message } as const];
-  if (fewest.value < minimum && possible(kafka).some((version) => !isAtLeast(version, '3.7')))
-    return warning(t().consumersBlocked(place, fewest.value, minimum));
+  if (fewest.value < minimum && possible(kafka).some((version) => rulesOf(version).uncappedMinIsr))
+    return [warn('consumersBlocked', null, place, fewest.value, minimum)];
   return fewest.value === 1 && Math.max(replicas.value, minimum) > 1
-    ? warning(t().oneOffsetsReplica(place))
+    ? [warn('oneOffsetsReplica', null, place)]
     : [];
 }
 
@@ -94,8 +102,8 @@ function flawProblem({ fact, key, line, flaw }: Statement, file: string | null):
   const isProblem = flaw === 'invalid' || flaw === 'misspelled' || flaw === 'ignored';
   if (checked === undefined || !isProblem) return [];
   const [setting, invalid] = checked;
-  const message = (flaw === 'invalid' ? invalid : t()[flaw])(key, placeText({ file, line }));
-  return [{ severity: flaw === 'invalid' ? 'error' : 'warning', setting, message }];
+  if (flaw !== 'invalid') return [warn(flaw, setting, key, { file, line })];
+  return [{ severity: 'error', setting, message: invalid(key, placeText({ file, line })) }];
 }
 
 function repetitions(finding: Finding): SettingsProblem[] {
@@ -104,11 +112,15 @@ function repetitions(finding: Finding): SettingsProblem[] {
     const last = statements.at(-1);
     const other = statements.find(({ value }) => value !== undefined && value !== last?.value);
     if (last?.value === undefined || other === undefined) return [];
-    const at = ({ line }: Statement) => placeText({ file: finding.file, line });
-    return {
-      severity: 'warning',
+    const at = ({ line }: Statement) => ({ file: finding.file, line });
+    return warn(
+      'repeated',
       setting,
-      message: t().repeated(last.key, String(last.value), at(last), String(other.value), at(other)),
-    };
+      last.key,
+      last.value,
+      at(last),
+      String(other.value),
+      at(other),
+    );
   });
 }

@@ -1,4 +1,5 @@
-import { ACKS, releaseRank, type CheckSettings, type SettingName } from '../../settings';
+import { versionRank } from '#models/kafka/versions';
+import { ACKS, type CheckSettings, type SettingName } from '../../settings';
 import type { Fact, Facts, Finding, Place, Statement } from '../facts';
 import t from '#texts/settings-text';
 
@@ -38,7 +39,7 @@ export const USUAL: {
 
 /** Higher is safer. */
 export function safety(name: SettingName, value: string | number | boolean): number {
-  if (name === 'kafka') return releaseRank(String(value));
+  if (name === 'kafka') return versionRank(String(value));
   if (name === 'acks') return ACKS.findIndex((acks) => acks === value);
   return name === 'unclean' ? -Number(value) : Number(value);
 }

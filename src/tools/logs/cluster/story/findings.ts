@@ -125,6 +125,26 @@ export function belowMinIsrFinding({ layout, isCurrent }: Cluster): Draft[] {
   ];
 }
 
+export function mayRejectWritesFinding(cluster: Cluster): Draft[] {
+  const ids = cluster.layout.mayRejectWrites;
+  const example = ids[0] && cluster.partitionNamed(partitionName(ids[0]));
+  if (example === undefined) return [];
+  const sentences = [...sayOf(ids, t().minIsrAboveReplicas), t().addBrokerVersion];
+  return [
+    {
+      ...UNDATED,
+      kind: 'belowMinIsr',
+      tone: 'warning',
+      title: t().fewerReplicasThanMinIsr(ids.length),
+      details: sentences,
+      example,
+      steps: [STEPS.brokerVersion()],
+      lesson: LESSONS.minIsrTooHigh,
+      next: { sentences, step: STEPS.brokerVersion() },
+    },
+  ];
+}
+
 function aboutTopics(partitions: readonly LayoutPartition[]): string[] {
   const topics = new Set(partitions.map(({ topic }) => topic));
   const [only = ''] = topics;

@@ -107,6 +107,7 @@ function presentHarm(cluster: Cluster): string | null {
     );
     return (isCurrent && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr);
   }
+  if (layout.mayRejectWrites.length > 0) return t().mayRejectWrites(layout.mayRejectWrites.length);
   const short = layout.partitions.filter(({ missing }) => missing.length > 0).length;
   return short === 0 ? null : (isCurrent ? t().underReplicated : t().mayBeUnderReplicated)(short);
 }

@@ -152,6 +152,9 @@ export const STEPS = {
         ...(others.length > 0 ? [diskLines(others)] : []),
       ];
     },
+  brokerVersion: (): Suggestion => () => [
+    grep(t().brokerVersion, "-E 'Kafka version|Server.* started'"),
+  ],
   /** The second wording is that of old releases. */
   truncatedLines: (): Suggestion => () => [
     grep(t().truncatedLines, "-E 'Truncating to offset|Truncating log .* to offset'"),

@@ -21,6 +21,7 @@ import { describeEpisode } from './episodes';
 import { someBrokers } from './factors';
 import {
   belowMinIsrFinding,
+  mayRejectWritesFinding,
   leadershipFinding,
   offlineFinding,
   reassignmentFinding,
@@ -78,6 +79,7 @@ export function storyOf(
   const findings = [
     ...offlineFinding(cluster, brokers),
     ...belowMinIsrFinding(cluster),
+    ...mayRejectWritesFinding(cluster),
     ...underReplicatedFindings(cluster, brokers, zones),
     ...reassignmentFinding(cluster),
     ...leadershipFinding(cluster, brokers),

@@ -9,7 +9,7 @@ import { kafka } from '#models/kafka/model';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import type { KafkaState } from '#models/kafka/state';
 import { partitionOf, scopedTo } from '#models/kafka/topics/scope';
-import { GENERATIONS, type GenerationName } from '#models/kafka/versions';
+import { rulesOf, type Generation } from '#models/kafka/versions';
 import { linesOfFrame } from '#models/kafka/log-lines/frame-lines';
 import { wallClockMs } from '#models/kafka/log-lines/line';
 import type { NamedText } from '../../read-evidence';
@@ -43,7 +43,7 @@ const TOPICS = [
 const PARTITIONS = TOPICS.flatMap(({ name, minInsyncReplicas: minIsr, replicas: lists }) =>
   lists.map((replicas, number) => ({ name: `${name}-${number}`, replicas, minIsr })),
 );
-const VERSIONS: readonly GenerationName[] = ['4.4', '2.7', '3.7', '4.4', '2.0'];
+const VERSIONS: readonly Generation[] = ['4.4', '2.7', '3.7', '4.4', '2.0'];
 const KINDS: readonly TrueFault['kind'][] = [
   'crash',
   'pause',
@@ -88,7 +88,7 @@ export function simulatedIncident(seed: number): Simulated {
 }
 
 /** One to three faults of different brokers, which may overlap. Times count from the beginning of the run. */
-function planOf(random: (bound: number) => number, version: GenerationName): TrueFault[] {
+function planOf(random: (bound: number) => number, version: Generation): TrueFault[] {
   // Before 3.7, the model has no broker with several log directories.
   const kinds = Number.parseFloat(version) < 3.7 ? KINDS.slice(0, -1) : KINDS;
   const isRoll = random(6) === 0;
@@ -135,13 +135,13 @@ function commandsOf({ kind, broker: node, peer, from, to }: TrueFault): [number,
   }
 }
 
-function configOf(version: GenerationName, seed: number): KafkaConfig {
+function configOf(version: Generation, seed: number): KafkaConfig {
   const kafka = {
     topics: TOPICS.map((topic) => ({
       ...topic,
       uncleanLeaderElection: topic.name === 'clicks' && seed % 3 === 0,
     })),
-    behaviour: GENERATIONS[version],
+    behaviour: rulesOf(version),
     startAtRest: true,
     showRoutine: true,
     ...(Number.parseFloat(version) >= 3.7 && { logDirs: [2, 2, 2, 2] }),
@@ -168,7 +168,7 @@ class Recorder {
 
   constructor(
     config: KafkaConfig,
-    private readonly version: GenerationName,
+    private readonly version: Generation,
   ) {
     this.state = kafka.create(config);
     this.startMs = config.startMs + SETTLE_MS;
