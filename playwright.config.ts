@@ -7,6 +7,8 @@ import { optimizeLate } from './vite/v8-flags';
 
 optimizeLate();
 
+// The server and the programs under test inherit the environment. A test that needs the site's URL passes its own.
+delete process.env['SITE_URL'];
 // Worker processes load this file again without the command line, so the choice travels in the environment.
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
 // The headless shell opens a page for half the CPU of the full browser, but it cannot show a window.

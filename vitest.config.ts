@@ -19,6 +19,8 @@ const SHARED = {
   // Loading the models and scenarios again for each file would take as long as the tests themselves.
   isolate: false,
   execArgv: V8_FLAGS,
+  // A test that needs the site's URL stubs its own.
+  env: { SITE_URL: '' },
   testTimeout: TEST_MS,
   hookTimeout: TEST_MS,
   expect: { poll: { interval: 20, timeout: WAIT_MS } },

@@ -26,12 +26,10 @@ test('without scripts, every page is reached from the home page, and is small an
   const pages = new Map([['', fileAt('').toString()]]);
   const files = new Map<string, Buffer>();
   const broken: string[] = [];
-  // With SITE_URL, canonical links and previews are absolute.
-  const siteUrl = /rel="canonical" href="([^"]*)/.exec(pages.get('') ?? '')?.[1] ?? BASE;
   for (const [path, html] of pages) {
     for (const link of new Set(allOf(html, /(?: href| src|"og:image" content)="([^"]*)"/g))) {
       if (CITED.some((source) => link.startsWith(source))) continue;
-      const url = new URL(link.replace(siteUrl, BASE), BASE + path);
+      const url = new URL(link, BASE + path);
       if (!url.href.startsWith(BASE)) broken.push(`${path}: ${link}`);
       const target = url.pathname.slice(new URL(BASE).pathname.length);
       if (/\.\w+$/.test(target)) files.set(target, files.get(target) ?? fileAt(target));

@@ -25,10 +25,7 @@ test('the built page’s policy allows its own origin and nothing inline', () =>
   expect(html.indexOf('Content-Security-Policy')).toBeLessThan(html.search(/<script|<link|<style/));
   expect(html.match(/<script(?![^>]*\ssrc=)/g) ?? []).toEqual([]);
   expect(html.match(/<style|\sstyle=|\son\w+=/g) ?? []).toEqual([]);
-  // With SITE_URL, the canonical link is absolute. Nothing is loaded from it.
-  const addresses = [
-    ...html.replace(/<link rel="canonical"[^>]*>/, '').matchAll(/(?:src|href)="([^"]*)"/g),
-  ].map(([, address]) => address);
+  const addresses = [...html.matchAll(/(?:src|href)="([^"]*)"/g)].map(([, address]) => address);
   expect(addresses.filter((address) => !address?.startsWith('./'))).toEqual([]);
 });
 

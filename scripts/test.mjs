@@ -27,6 +27,8 @@ const suite = isFull ? 'full' : process.argv.includes('--rest') ? 'rest' : 'quic
 rmSync(`${root}reports`, { recursive: true, force: true });
 // svelte-check would go on checking its copy of a deleted component.
 rmSync(`${root}.svelte-check`, { recursive: true, force: true });
+// The tests' build has no site URL, whatever a later deployment needs.
+delete process.env.SITE_URL;
 const env = {
   // The type checker is a Go program, and fewer garbage collections save a quarter of its CPU time.
   GOGC: '400',

@@ -29,22 +29,22 @@ jobs:
       - uses: actions/checkout@v7
       - id: pages
         uses: actions/configure-pages@v6
+      # The tests and the videos show Chinese.
+      - run: apt-get update && apt-get install -y --no-install-recommends fonts-noto-cjk
+      # This also builds dist and installs the browser.
+      - run: .ci/run
       # For canonical links, previews, the sitemap and the video's closing card. base_url has no trailing slash.
       - run: echo "SITE_URL=$BASE_URL/" >> "$GITHUB_ENV"
         env:
           BASE_URL: ${{ steps.pages.outputs.base_url }}
-      # This also builds dist and installs the browser.
-      - run: .ci/run
       - name: Record the showcase
         run: |
-          apt-get update
-          apt-get install -y --no-install-recommends fonts-noto-cjk
           for folder in src/locales/*/; do
             for format in mp4 webm; do
               npm run record -- replication-in-one-minute --lang "$(basename "$folder")" --format "$format" --built dist --out public/videos
             done
           done
-      # Teach offers the video only in a build that has it. The sources are those that were tested.
+      # The site needs its URL, and Teach offers the video only in a build that has it. The sources are those that were tested.
       - run: npm run build
       - uses: actions/upload-pages-artifact@v5
         with:
