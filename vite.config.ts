@@ -66,6 +66,8 @@ const progress = buildProgress();
 export default defineConfig({
   // Relative, so that dist works from any sub-path.
   base: './',
+  // A browser stores work by port, so on another port it would seem to be gone.
+  server: { strictPort: true },
   plugins: [
     texts(),
     svelte(),

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { IS_FULL } from '#testing/sweep';
+import { WAIT_MS } from '#testing/time-limits';
 
 const START = [
   'node_modules/vite/bin/vite.js',
@@ -72,15 +73,20 @@ test('after a change, npm start serves the page before its articles, and works o
 });
 
 test('npm start says what to do about a port that it cannot use @rest', ({ baseURL }) => {
-  for (const [PORT, advice] of [
-    [new URL(baseURL ?? '').port, 'is already in use. Stop the program'],
-    ['abc', '“abc”. Set PORT to a number'],
+  const { port } = new URL(baseURL ?? '');
+  const taken = /is already in use\. Stop the program[^]*your work separately for each port/;
+  for (const [PORT, args, advice] of [
+    // Without PORT, it does not move to a free port either.
+    ['', ['--port', port], taken],
+    [port, [], taken],
+    ['abc', [], /“abc”\. Set PORT to a number/],
   ] as const) {
-    const { status, stderr } = spawnSync(process.execPath, START, {
+    const { status, stderr } = spawnSync(process.execPath, [...START, ...args], {
       env: { ...process.env, PORT },
       encoding: 'utf8',
+      timeout: WAIT_MS,
     });
-    expect(stderr).toContain(advice);
+    expect(stderr).toMatch(advice);
     expect(status).toBe(1);
   }
 });

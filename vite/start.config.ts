@@ -7,15 +7,15 @@ import { createServer } from 'node:net';
 import { join, resolve } from 'node:path';
 import { defineConfig, type Plugin, type ResolvedPreviewOptions } from 'vite';
 import { lessonUrl, serveLesson, whyNotServable } from '#cli/lesson-server';
+import { DEFAULT_PORT, portInUse } from '#cli/port';
 import { CACHE, inputsOf, isBuilt } from './build-stamp.ts';
 import { addSlash, waitForFiles } from './middleware.ts';
 import { V8_FLAGS } from './v8-flags.ts';
 
 const chosenPort = process.env['PORT'];
 
-/** A port that the user insists on is tried before the build, so that nobody waits for a server that cannot start. */
-async function checkPort({ port, host, strictPort }: ResolvedPreviewOptions): Promise<void> {
-  if (!strictPort) return;
+/** The port is tried before the build, so that nobody waits for a server that cannot start. */
+async function checkPort({ port, host }: ResolvedPreviewOptions): Promise<void> {
   const probe = createServer();
   try {
     await once(probe.listen(port, typeof host === 'string' ? host : undefined), 'listening');
@@ -24,7 +24,7 @@ async function checkPort({ port, host, strictPort }: ResolvedPreviewOptions): Pr
     const isInUse = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
     console.error(
       isInUse
-        ? `Port ${port} is already in use. Stop the program that uses it, or set PORT to another number.`
+        ? portInUse(port, 'the environment variable PORT')
         : `Cannot listen on port “${chosenPort ?? port}”. Set PORT to a number from 1024 to 65535.`,
     );
     process.exit(1);
@@ -93,10 +93,6 @@ const start: Plugin = {
     server.middlewares.use(addSlash).use(waitForFiles(folder, () => isRendering));
     server.printUrls = () => {
       const { local = [], network = [] } = server.resolvedUrls ?? {};
-      const wanted = server.config.preview.port;
-      const address = server.httpServer.address();
-      if (wanted !== 0 && typeof address === 'object' && address?.port !== wanted)
-        console.log(`Port ${wanted} is in use. The browser stores runs separately for each port.`);
       if (isRendering)
         console.log(
           'The articles are still being rendered, so for the next minute one may be slow to open.',
@@ -116,6 +112,5 @@ export default defineConfig({
   appType: 'mpa',
   plugins: [start],
   build: { outDir: folder },
-  // PORT is strict. Without it, the server takes the first free port from 4173 on.
-  preview: chosenPort ? { port: Number(chosenPort), strictPort: true } : {},
+  preview: { port: chosenPort ? Number(chosenPort) : DEFAULT_PORT, strictPort: true },
 });

@@ -265,7 +265,7 @@ test('serve gives out the page and nothing beside it, and reports a busy port', 
     }
     const busy = await cli(['serve', '--port', new URL(server.url).port]);
     expect(busy).toMatchObject({ code: 1, stdout: '' });
-    expect(busy.stderr).toContain('is already in use');
+    expect(busy.stderr).toMatch(/is already in use[^]*your work separately for each port/);
   } finally {
     await server.close();
   }

@@ -1,10 +1,9 @@
 import { resolve } from 'node:path';
 import { lessonUrl, serveLesson, whyNotServable } from './lesson-server';
+import { DEFAULT_PORT, portInUse } from './port';
 import { serveFolder } from './static-server';
 import { CliError, codeOf, EXIT, parseOptions, UsageError, type Subcommand } from './subcommand';
 
-/** The same as `npm start`. A browser keeps stored runs by port, so the server never moves to another one unasked. */
-const DEFAULT_PORT = 4173;
 export const DEFAULT_PAGE_URL = `http://127.0.0.1:${DEFAULT_PORT}/`;
 const PORT_MAX = 65_535;
 
@@ -50,7 +49,7 @@ function listenError(error: unknown, port: number): unknown {
   if (code !== 'EADDRINUSE' && code !== 'EACCES') return error;
   const message =
     code === 'EADDRINUSE'
-      ? `Port ${port} is already in use. Stop the program that uses it, or choose another port with --port.`
+      ? portInUse(port, '--port')
       : `You are not permitted to use port ${port}. Choose another port with --port.`;
   return new CliError(message, EXIT.failed);
 }
