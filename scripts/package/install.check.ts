@@ -82,9 +82,9 @@ afterAll(() => {
 });
 
 describe.each([
-  ['a tarball', tarball],
-  ['a git URL', gitUrl],
-])('installed from %s', (_source, pack) => {
+  ['a tarball', tarball, []],
+  ['a git URL', gitUrl, ['--allow-git=root']],
+])('installed from %s', (_source, pack, options) => {
   const folder = join(scratch, pack.name);
   const installed = join(folder, 'node_modules/isrscope');
   const isrscope = (...args: string[]) =>
@@ -98,7 +98,16 @@ describe.each([
   beforeAll(() => {
     mkdirSync(folder);
     npm(
-      ['install', '--no-audit', '--no-fund', '--prefer-offline', '--prefix', '.', pack()],
+      [
+        'install',
+        '--no-audit',
+        '--no-fund',
+        '--prefer-offline',
+        '--prefix',
+        '.',
+        ...options,
+        pack(),
+      ],
       folder,
     );
     writeFileSync(join(folder, 'mine.json'), RUN);
