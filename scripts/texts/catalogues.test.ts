@@ -1,4 +1,13 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -124,6 +133,31 @@ test.each([
   ['qaa', 'qaa', /Create the folder src\/locales\/qaa/],
 ])('the line of the language %s with the tag %s is rejected', (code, tag, problem) => {
   expect(() => readMessages('.', code, tag)).toThrow(problem);
+});
+
+describe.each(['zh', 'ja', 'ru'])('a translation into %s', (code) => {
+  /** Reads a copy of the English catalogues, as Crowdin exports a language that nobody has begun. */
+  function exported(edit = (json: string) => json) {
+    const root = mkdtempSync(join(tmpdir(), 'isrscope-texts-'));
+    onTestFinished(() => {
+      rmSync(root, { recursive: true });
+    });
+    for (const folder of ['en', code])
+      cpSync(join(LOCALES, 'en'), join(root, LOCALES, folder), { recursive: true });
+    const page = join(root, LOCALES, code, 'page.json');
+    writeFileSync(page, edit(readFileSync(page, 'utf8')));
+    return readMessages(root, code, code);
+  }
+
+  test('that equals its English compiles, and leaves the plural forms to English', () => {
+    const messages = exported();
+    expect(translationModule(messages, code)).toContain('"Share"');
+    expect(messages.filter(({ text }) => text.includes(' one {'))).toEqual([]);
+  });
+
+  test('of its own must use the plural forms of its language', () => {
+    expect(() => exported((json) => json.replace(' one {', ' two {'))).toThrow('plural forms are');
+  });
 });
 
 /** Words that texts on Kafka leave in English, names of ours, and what has no words at all. */

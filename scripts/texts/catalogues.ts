@@ -5,6 +5,7 @@ import { parse, type Token } from '@messageformat/parser';
 import { printParseErrorCode, visit, type JSONPath } from 'jsonc-parser';
 
 export const LOCALES = 'src/locales';
+const PLURAL = /\{\s*\w+\s*,\s*(plural|selectordinal)\s*,/;
 
 export interface Message {
   readonly catalogue: string;
@@ -76,16 +77,27 @@ export function readMessages(
   const files = readdirSync(folder).filter((file) => file.endsWith(ending));
   return collecting(files.toSorted(), (file) => {
     const path = `${LOCALES}/${code}/${file}`;
-    if (!existsSync(join(root, LOCALES, 'en', file)))
+    const source = `${LOCALES}/en/${file}`;
+    if (!existsSync(join(root, source)))
       throw new CatalogueError(
         `${path}: Give this file the name of its catalogue in ${LOCALES}/en.`,
       );
-    return messagesIn(readFileSync(join(folder, file), 'utf8'), path, tag);
+    const english = code === 'en' ? [] : valuesIn(readFileSync(join(root, source), 'utf8'), source);
+    const json = readFileSync(join(folder, file), 'utf8');
+    return messagesIn(json, path, tag, new Set(english.map(({ text }) => text)));
   });
 }
 
-/** The messages in one catalogue. An empty text counts as none, because translators' tools write those. Throws CatalogueError. */
-export function messagesIn(json: string, path: string, tag: string): readonly Message[] {
+/**
+ * The messages in one catalogue. For a missing translation, translators' tools write an empty text or the `english` one. The first
+ * counts as none, and so does the second if it has plural forms, because those follow the rules of English. Throws CatalogueError.
+ */
+export function messagesIn(
+  json: string,
+  path: string,
+  tag: string,
+  english: ReadonlySet<unknown> = new Set(),
+): readonly Message[] {
   const catalogue = path.replace(/.*\/|\.json$/g, '');
   const cardinal = new Intl.PluralRules(tag).resolvedOptions().pluralCategories;
   const names = new Set<string>();
@@ -98,7 +110,7 @@ export function messagesIn(json: string, path: string, tag: string): readonly Me
       deeper.length > 0
     )
       throw mistake('Write a message as { "AREA": { "KEY": "text" } }.');
-    if (text === '') return [];
+    if (text === '' || (english.has(text) && PLURAL.test(text))) return [];
     const [, name = key, list] = /^([^\s(]+)\((.*)\)$/.exec(key) ?? [];
     const parameters = list === undefined ? null : (list.match(/\w+/g) ?? []);
     if (names.has(`${area} ${name}`))
