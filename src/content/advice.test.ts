@@ -122,9 +122,10 @@ describe('a dead broker whose disk is lost', () => {
   });
 });
 
+// Without the option, the tool stops at the broker's other log directory, which is already formatted.
 test('lesson 15 says to format a replaced disk', () => {
   for (const { conclusion, tryIt } of [disk, diskZh]) {
-    expect(conclusion?.takeaway).toContain('kafka-storage.sh format');
+    expect(conclusion?.takeaway).toContain('kafka-storage.sh format --ignore-formatted');
     expect(tryIt?.explanation).toMatch(/formatted|格式化/);
   }
 });
