@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { ClusterConfig } from '#core/model';
   import {
     resolveConsumerSettings,
@@ -9,37 +9,73 @@
   import { getRunContext } from '../../../run/context';
   import Dialog from '../../../ui/Dialog.svelte';
   import SegmentedSwitch from '../../../ui/SegmentedSwitch.svelte';
-  import ConfigPanel from '../../configuration/ConfigPanel.svelte';
+  import { ClientDraft } from '../../configuration/client-draft.svelte';
+  import { ConfigDraft } from '../../configuration/config-draft.svelte';
+  import ConfigFields from '../../configuration/ConfigFields.svelte';
+  import configuration from '#texts/configuration';
   import t from '#texts/live-sandbox';
   import { withKeys } from '../new-sandbox';
   import ClientSettings from './ClientSettings.svelte';
   import { currentConfig, type ShownFrame } from './current-config';
-  import { rackWarning } from './read-setting';
+  import { RACK, rackWarning } from './read-setting';
   import { startSandbox } from './start-sandbox';
 
-  /** Every setting of the clients and the cluster, under Kafka's names. */
+  /** Every setting of the clients and the cluster, under Kafka's names. The tabs are parts of one form, which applies them all. */
   const { run, frame, onclose }: { run: RunInfo; frame: ShownFrame; onclose: () => void } =
     $props();
   const context = getRunContext();
-  const { session, commands, clearInputFailure } = context;
 
   // The cluster keeps running behind the dialog, which must not reset what is being typed.
-  const { modelId, config, producer, consumer } = untrack(() => ({
+  const { modelId, config, clients } = untrack(() => ({
     modelId: run.modelId,
     config: currentConfig(run, frame),
-    producer: frame.view.clients?.producers[0],
-    consumer: frame.view.clients?.consumers[0],
+    clients: frame.view.clients,
   }));
-  const parts = [
-    ...(producer === undefined ? [] : (['producer'] as const)),
-    ...(consumer === undefined ? [] : (['consumer'] as const)),
-    'cluster' as const,
-  ];
+  const [firstProducer, firstConsumer] = [clients?.producers[0], clients?.consumers[0]];
+  const producer = firstProducer && new ClientDraft(firstProducer, resolveProducerSettings);
+  const consumer = firstConsumer && new ClientDraft(firstConsumer, resolveConsumerSettings, [RACK]);
+  const cluster = new ConfigDraft(modelId, config);
+  const drafts = { producer, consumer, cluster };
+  const parts = (['producer', 'consumer', 'cluster'] as const).filter((each) => drafts[each]);
   let part = $state(parts[0] ?? 'cluster');
+  const startsRun = $derived(part === 'cluster' || cluster.changed.length > 0);
+  let form = $state<HTMLFormElement>();
 
-  async function start(next: ClusterConfig, title: string): Promise<void> {
-    const fitted = withKeys(modelId, next, config);
-    if (await startSandbox(context, { modelId, config: fitted }, { title })) onclose();
+  async function apply(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const wrong = [part, ...parts].find((each) => drafts[each]?.problem);
+    if (wrong !== undefined) await showProblem(wrong);
+    else if (startsRun && cluster.config !== null) await start(cluster.config);
+    else {
+      configure('configureProducer', producer);
+      configure('configureConsumer', consumer);
+      onclose();
+    }
+  }
+
+  function configure(type: 'configureProducer' | 'configureConsumer', draft?: ClientDraft): void {
+    if (draft?.isChanged === true)
+      context.commands.perform({ type, client: draft.client.name, config: draft.config });
+  }
+
+  function withClients(next: ClusterConfig): ClusterConfig {
+    if (!('clients' in next)) return next;
+    const producers = producer?.appliedTo(next.clients.producers) ?? next.clients.producers;
+    const consumers = consumer?.appliedTo(next.clients.consumers) ?? next.clients.consumers;
+    return { ...next, clients: { ...next.clients, producers, consumers } };
+  }
+
+  async function start(typed: ClusterConfig): Promise<void> {
+    const next = { modelId, config: withKeys(modelId, withClients(typed), config) };
+    const title = cluster.titled(configuration().myRun);
+    if (await startSandbox(context, next, { title })) onclose();
+    else await showProblem('cluster');
+  }
+
+  async function showProblem(wrong: typeof part): Promise<void> {
+    part = wrong;
+    await tick();
+    form?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
   }
 </script>
 
@@ -51,40 +87,19 @@
       bind:value={part}
     />
   {/if}
-  {#if producer !== undefined}
-    <div hidden={part !== 'producer'}>
+  <form class="stack" onsubmit={apply} bind:this={form}>
+    {#if part === 'producer' && producer}
+      <ClientSettings draft={producer} />
+    {:else if part === 'consumer' && consumer}
       <ClientSettings
-        client={producer}
-        resolve={resolveProducerSettings}
-        onapply={(next) => {
-          commands.perform({ type: 'configureProducer', client: producer.name, config: next });
-          onclose();
-        }}
+        draft={consumer}
+        warnings={{ [RACK]: rackWarning(cluster.config ?? config, consumer.config) }}
       />
-    </div>
-  {/if}
-  {#if consumer !== undefined}
-    <div hidden={part !== 'consumer'}>
-      <ClientSettings
-        client={consumer}
-        resolve={resolveConsumerSettings}
-        optional={{ 'client.rack': (typed) => rackWarning(config, frame.view, typed) }}
-        onapply={(next) => {
-          commands.perform({ type: 'configureConsumer', client: consumer.name, config: next });
-          onclose();
-        }}
-      />
-    </div>
-  {/if}
-  <div hidden={part !== 'cluster'}>
-    <ConfigPanel
-      {modelId}
-      {config}
-      scenarioId={null}
-      title={run.title}
-      problem={session.failure?.field?.startsWith('config') === true ? session.failure : null}
-      onedit={clearInputFailure}
-      oncreate={(next: ClusterConfig, _: unknown, title: string) => void start(next, title)}
-    />
-  </div>
+    {:else}
+      <ConfigFields draft={cluster} />
+    {/if}
+    <button type="submit" class="primary">
+      {startsRun ? configuration().startRunButton : t().applySettings}
+    </button>
+  </form>
 </Dialog>

@@ -9,7 +9,7 @@ import t from '#texts/live-sandbox';
 import type { Cluster } from './current-config';
 import { ZONE_NAMES, type Restart, type Setting } from './setting';
 
-const RACK = 'client.rack';
+export const RACK = 'client.rack';
 
 function hasSelector(config: ClusterConfig): boolean {
   return 'kafka' in config && config.kafka.rackAwareReplicaSelector === true;
@@ -82,14 +82,10 @@ export function readSettings(
 }
 
 /** Why a consumer's client.rack would have no effect; null if it has one, or is not set. Kafka accepts it silently. */
-export function rackWarning(
-  cluster: ClusterConfig,
-  view: ClusterView<unknown>,
-  config: ClientConfig,
-): string | null {
+export function rackWarning(cluster: ClusterConfig, config: ClientConfig): string | null {
   const rack = config[RACK];
   if (rack === undefined) return null;
-  if (!hasSelector(cluster)) return t().rackNeedsSelector;
-  const zones = brokerZones(view);
+  const zones = [...new Set('kafka' in cluster ? cluster.kafka.zones : [])];
+  if (!hasSelector(cluster) || zones.length === 0) return t().rackNeedsSelector;
   return zones.includes(String(rack)) ? null : t().rackIsUnknown(String(rack), listed(zones));
 }

@@ -303,8 +303,8 @@ describe('follower reads', () => {
   it('say why a client.rack would have no effect', async () => {
     const plain = await openTrack('kafka', newSandbox().config);
     const zoned = await choose(plain, 'Consumer reads in zone west');
-    const warning = ({ config, end }: Open, rack: string) =>
-      rackWarning(config, end.view, { 'client.rack': rack });
+    const warning = ({ config }: Open, rack: string) =>
+      rackWarning(config, { 'client.rack': rack });
     expect(warning(plain, 'west')).toContain('replica.selector.class');
     expect(warning(zoned, 'x')).toContain('The brokers are in east, west and north.');
     expect(warning(zoned, 'north')).toBeNull();
