@@ -35,7 +35,10 @@ test('a verdict stands above its step, and takes no press of its own', async () 
   await expectAbsent('caption-text');
   expect(frame()).toBe(5);
   await click(button('{1}', 'caption'));
-  await expectText('guess-verdict', /Answer: \{1, 2\}\.\s*Leaving the ISR is not permanent/);
+  await expectText(
+    'guess-verdict',
+    /^✗ Your guess: \{1\}\. Leaving the ISR is not permanent.* Answer: \{1, 2\}\.$/,
+  );
   await expectText('step-code', /fetch_followers_once.*after follower catch-up: \[1, 2\] HW: 1/);
   expect(frame()).toBe(7);
   expect(await button(/^Next/, 'caption')).toHaveFocus();

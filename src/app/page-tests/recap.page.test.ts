@@ -37,7 +37,7 @@ test('the recap lists the predictions whose first answer was wrong, and links to
   await expectText('recap', /answered 2 of \d+ predictions, and got 1 right on the first try/);
   const wrong = await find('wrong-predictions');
   expect(wrong.children).toHaveLength(1);
-  expect([...wrong.querySelectorAll('dd')].map(textOf)).toEqual(['no leader', '3']);
+  expect([...wrong.querySelectorAll('dd')].map(textOf)).toEqual(['3', 'no leader']);
   await click(link(`Review this question in lesson ${lessonNumberOf('unclean-leader-election')}`));
   await expectText(prediction(), 'once the sessions of brokers 1 and 2 have expired');
 });

@@ -25,12 +25,12 @@
   </ul>
   <details>
     <summary>{site().showAnswer}</summary>
-    <p><b>{t().correctAnswer(choices[right]?.label ?? '')}</b></p>
     {#if corrects !== null}
       {@const misconception = misconceptionOf(corrects)}
       <p><b>{t().misconceptionLead}</b> “{misconception.belief}”</p>
       <p><b>{t().correctionLead}</b> {misconception.right}</p>
     {/if}
+    <p><b>{t().correctAnswer(choices[right]?.label ?? '')}</b></p>
   </details>
 </div>
 

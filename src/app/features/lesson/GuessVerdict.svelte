@@ -16,8 +16,9 @@
 
 <p class:right={isRight} data-testid="guess-verdict">
   <b class="guess">{headline}</b>
-  <b>{correction}</b>
+  <!-- The feedback is about the guess, which it may call “that error”, so the answer must not come between them. -->
   <span lang={foreign(run.language)}>{reason}</span>
+  <b>{correction}</b>
 </p>
 
 <style>

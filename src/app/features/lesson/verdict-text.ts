@@ -4,7 +4,7 @@ import type { ProbeValue } from '#lessons/scenario';
 import type { QuestionInfo } from '#worker/protocol/index';
 import t from '#texts/lesson';
 
-/** What is said once an answer has been played: the guess, the answer, and the feedback on a wrong guess. */
+/** What is said once an answer has been played: the guess, the feedback on a wrong guess, and the answer. */
 export function verdictText(
   { about, choices, right }: Pick<QuestionInfo, 'about' | 'choices' | 'right'>,
   guess: ProbeValue,
@@ -16,7 +16,7 @@ export function verdictText(
   return {
     isRight,
     headline: (isRight ? t().correct : t().incorrect)(named(guess)),
-    correction: isRight ? '' : t().answer(named(choices[right]?.answer ?? '')),
     reason: (isRight ? null : feedbackOf(choices[choice] ?? {})) ?? '',
+    correction: isRight ? '' : t().answer(named(choices[right]?.answer ?? '')),
   };
 }

@@ -22,10 +22,10 @@
       <li class="card stack">
         <p>{ask}</p>
         <dl>
-          <dt>{t().rightAnswer}</dt>
-          <dd class="right">{right}</dd>
           <dt>{t().givenAnswer}</dt>
           <dd class="error">{given}</dd>
+          <dt>{t().rightAnswer}</dt>
+          <dd class="right">{right}</dd>
         </dl>
         <a {href}>{t().reviewQuestion(lesson.number)}</a>
       </li>
