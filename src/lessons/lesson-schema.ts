@@ -46,7 +46,7 @@ const lessonCommand = v.strictObject({
   command: anyCommand,
   /** A caption at the end of the command. */
   beat: optional(step),
-  /** Asked before the command runs. */
+  /** Asked before the command that decides its answer, which is this one or an earlier one of its step. */
   question: optional(question),
 });
 

@@ -5,6 +5,7 @@ import t from '#texts/lesson-problems';
 import { knownNamesOf, partitionNamedBy } from './partitions';
 import type { LessonFrame } from './lesson-frame';
 import { probeCommand } from './probe';
+import { placedQuestions } from './question-place';
 import type { Scenario } from './scenario';
 
 /** What the model did with a lesson's commands. */
@@ -51,9 +52,10 @@ export function breaksOf(lesson: Scenario, { violations }: Replay): Scenario['br
 
 function questionProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {
   const commandNumberOf = commandNumberOfLabel(lesson);
-  return lesson.steps.flatMap(({ question }, index): LessonProblem[] => {
-    if (question === undefined) return [];
-    const frames = replay.framesOf(index + 1);
+  const questions = placedQuestions(lesson, (at) => replay.framesOf(at));
+  return questions.flatMap(({ question, commandNumber, answeredBy }): LessonProblem[] => {
+    const index = commandNumber - 1;
+    const frames = replay.framesOf(answeredBy);
     if (rightChoiceOf(lesson, question, frames) !== -1) return [];
     const { about, ask } = question;
     const partition = partitionNamedBy(about);

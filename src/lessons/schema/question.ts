@@ -51,7 +51,7 @@ const probe = v.variant('of', [
   of('recordPartition', { value }),
 ]);
 
-/** Asked before its step; the choice whose `answer` equals the probed value after the step is right. */
+/** Asked before the command that decides its answer; the choice whose `answer` equals the probed value after the step is right. */
 export const question = v.strictObject({
   ask: prose,
   /** The misconception it is about. */

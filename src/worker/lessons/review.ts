@@ -11,6 +11,7 @@ import { proposeAnswers } from '#lessons/propose-choices';
 import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import type { LessonReview } from '../protocol/lessons';
 import { labelOf as labelOfMilestone } from '../scenarios/milestone-label';
+import { framesOfCommand, questionsIn } from '../scenarios/questions';
 import { hasWrongSolution } from '../scenarios/solution';
 
 export function replayOf(track: TrackHandle): Replay {
@@ -19,7 +20,7 @@ export function replayOf(track: TrackHandle): Replay {
     (each, _, all) => each === all.find(({ invariant }) => invariant === each.invariant),
   );
   return {
-    framesOf: (commandNumber) => framesOf(track, commandNumber),
+    framesOf: (commandNumber) => framesOfCommand(track, commandNumber),
     hasWrongSolution: (lesson) => hasWrongSolution(lesson, track),
     violations: firsts.map(({ invariant, frame }) => ({
       invariant,
@@ -31,9 +32,11 @@ export function replayOf(track: TrackHandle): Replay {
 /** The editor's review of a lesson: the frame of each command, the right answers, and any problems. `track` is the lesson's run. */
 export function reviewOf(lesson: Scenario, track: TrackHandle): LessonReview {
   const [startMs = 0] = track.rows.nowMs;
-  const questions = [undefined, ...lesson.steps.map(({ question }) => question)];
+  const questions = questionsIn(lesson, track, lesson.steps.length);
   return {
-    commands: questions.map((question, commandNumber) => {
+    commands: [lesson.start, ...lesson.steps].map((_, commandNumber) => {
+      const { question, answeredBy = commandNumber } =
+        questions.find((each) => each.commandNumber === commandNumber) ?? {};
       const frame = track.lastFrameOf(commandNumber);
       return {
         frame,
@@ -42,7 +45,7 @@ export function reviewOf(lesson: Scenario, track: TrackHandle): LessonReview {
         right:
           question === undefined
             ? -1
-            : rightChoiceOf(lesson, question, framesOf(track, commandNumber)),
+            : rightChoiceOf(lesson, question, framesOfCommand(track, answeredBy)),
       };
     }),
     goal: lesson.conclusion?.challenge?.goal.map(labelOfMilestone) ?? [],
@@ -73,7 +76,7 @@ export function answersAt(
   { commandNumber, about, most }: { commandNumber: CommandNumber; about: Probe; most?: number },
 ): readonly ProbeValue[] {
   const valueAfter = (of: CommandNumber) =>
-    probeCommand(about, framesOf(track, of), commandNumberOfLabel(lesson));
+    probeCommand(about, framesOfCommand(track, of), commandNumberOfLabel(lesson));
   return proposeAnswers(
     about,
     {
@@ -90,13 +93,6 @@ export function awaitedAt(track: TrackHandle, commandNumber: CommandNumber): Awa
   if (commandNumber < 1 || commandNumber > track.commands.length) return null;
   return awaitedRecord(
     track.frame(track.lastFrameOf(commandNumber - 1)),
-    framesOf(track, commandNumber),
+    framesOfCommand(track, commandNumber),
   );
-}
-
-function framesOf(track: TrackHandle, commandNumber: CommandNumber) {
-  return track.frames({
-    from: track.commandStarts[commandNumber] ?? 0,
-    to: track.lastFrameOf(commandNumber) + 1,
-  });
 }

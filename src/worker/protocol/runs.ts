@@ -303,10 +303,10 @@ interface AutomaticStep {
   readonly nameByPartition: Readonly<Record<string, string>> | null;
 }
 
-/** A lesson's prediction question, which is asked while the playhead is just before command `commandNumber`. */
+/** A lesson's prediction question, whose answer is shown after command `commandNumber`. */
 export interface QuestionInfo extends GradedQuestion {
   readonly commandNumber: CommandNumber;
-  /** The frame at which the question is asked, which is the last frame before its command. */
+  /** The frame at which the question is asked, which is the last frame before the command that decides its answer. */
   readonly askedAt: FrameIndex;
   /** The frame at which the answer is visible, which is the last frame of the question's command. */
   readonly answeredAt: FrameIndex;

@@ -7,6 +7,8 @@ import type { Scenario } from '#lessons/scenario';
 import { commandLabel, commandName, commandSentence } from '#models/index';
 import t from '#texts/worker';
 import type { Invitation } from '../protocol';
+import { sharedCommands } from './lesson';
+import { questionsIn } from './questions';
 
 /** A command after waits of at most this length still seems to follow from the click. */
 const DELAY_MAX_MS: Ms = 1_000;
@@ -48,14 +50,18 @@ const ICONS: Partial<Record<CommandType, Invitation['icon']>> = {
 export function invitationsOf(lesson: Scenario, track: TrackHandle): readonly Invitation[] {
   const { steps } = lesson;
   const stops = steps.flatMap(({ beat, question }, index) => ((beat ?? question) ? index + 1 : []));
+  const asked = questionsIn(lesson, track, sharedCommands(lesson, track)).map(
+    ({ askedBefore }) => askedBefore - 1,
+  );
   return [0, ...stops].flatMap((stop) => {
-    const index = commandAfter(steps, stop);
+    const index = commandAfter(steps, stop, asked);
     const { command, beat } = steps[index] ?? {};
     const icon = command && iconOf(command);
     if (!command || !icon) return [];
     // The same click can cause further faults at the same instant.
     const next = beat === undefined ? steps[index + 1] : undefined;
-    const isAlone = !next || next.question || [undefined, 'send'].includes(iconOf(next.command));
+    const isAlone =
+      !next || asked.includes(index + 1) || [undefined, 'send'].includes(iconOf(next.command));
     const about = aboutCommand(command, lesson);
     const sentence =
       isAlone || icon === 'send' ? about.sentence : t().withMoreChanges(commandLabel(command));
@@ -63,11 +69,18 @@ export function invitationsOf(lesson: Scenario, track: TrackHandle): readonly In
   });
 }
 
-/** The index of the command that Next gives first; -1 if Next first asks a question, stops at another step, or waits for long. */
-function commandAfter(steps: Scenario['steps'], stop: CommandNumber): number {
+/**
+ * The index of the command that Next gives first; -1 if Next first asks a question, stops at another step, or waits for long.
+ * `asked` has the indexes of the commands before which a question is asked.
+ */
+function commandAfter(
+  steps: Scenario['steps'],
+  stop: CommandNumber,
+  asked: readonly number[],
+): number {
   let waitedMs = 0;
-  for (const [at, { command, beat, question }] of steps.slice(stop).entries()) {
-    if (question !== undefined) return -1;
+  for (const [at, { command, beat }] of steps.slice(stop).entries()) {
+    if (asked.includes(stop + at)) return -1;
     if (command.type !== 'advanceClock') return stop + at;
     waitedMs += command.ms;
     if (beat !== undefined || waitedMs > DELAY_MAX_MS) return -1;

@@ -16,6 +16,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import t from '#texts/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
 import { sameData } from '#core/same-data';
+import { framesOfCommand, questionsIn } from './questions';
 import { LISTED_STEPS_MAX, storyStepsOf, withEventFrames } from './story-steps';
 
 /** The scenario's narration and questions for the commands that a run shares with it. */
@@ -167,17 +168,15 @@ function questionsOf(
   { shared, grade }: { shared: CommandNumber; grade: Grader },
 ): readonly Omit<QuestionInfo, 'leadUp'>[] {
   const localized = localizeScenario(scenario);
-  return scenario.steps.slice(0, shared).flatMap(({ question: asked, beat }, index) => {
-    if (asked === undefined) return [];
-    const question = localized.question(asked, beat);
-    const commandNumber = index + 1;
-    const from = track.commandStarts[commandNumber] ?? 0;
+  return questionsIn(scenario, track, shared).flatMap((placed) => {
+    const { commandNumber, askedAt } = placed;
+    const question = localized.question(placed.question, scenario.steps[commandNumber - 1]?.beat);
     const answeredAt = track.lastFrameOf(commandNumber);
-    const frames = track.frames({ from, to: answeredAt + 1 });
+    const frames = framesOfCommand(track, placed.answeredBy);
     // A question without a right choice is skipped. The editor and the command line report it to the lesson's author.
     if (isUserLessonId(scenario.id) && rightChoiceOf(scenario, question, frames) === -1) return [];
     const graded = grade(scenario, question, frames);
     const { ask, about } = question;
-    return [{ commandNumber, askedAt: from - 1, answeredAt, ask, about, ...graded }];
+    return [{ commandNumber, askedAt, answeredAt, ask, about, ...graded }];
   });
 }

@@ -12,6 +12,7 @@ import { isUserLessonId } from '#lessons/user-lesson';
 import { modelOf } from '#models/index';
 import type { CardName, Staging } from '../../protocol';
 import { progressOf } from '../../scenarios/conclusion';
+import { questionsIn } from '../../scenarios/questions';
 import { metricNamesIn } from './metric-tiles';
 import type { Script } from './script-shape';
 import { internalsNamedBy } from './step-internals';
@@ -79,10 +80,9 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
     firstFrame = found.frame + 1;
     return found;
   });
+  const placed = questionsIn(scenario, track, shared);
   // A question between two steps has the highlights of both. It names no brokers, because that could give the answer away.
-  const questions = scenario.steps.slice(0, shared).flatMap(({ question }, before) => {
-    if (question === undefined) return [];
-    const frame = track.lastFrameOf(before);
+  const questions = placed.flatMap(({ askedAt: frame }) => {
     const previous = steps.findLast((step) => step.frame < frame);
     const earlier = previous?.named.topics;
     const later = steps.find((step) => step.frame > frame)?.named.topics;
@@ -172,14 +172,10 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
     stops,
     captionedFrom: Infinity,
     ...(isFigure && { drawn: (flight: Flight) => inFigure(flight, invented) }),
-    askedAt: scenario.steps
-      .slice(0, shared)
-      .flatMap(({ question }, before) => (question ? track.lastFrameOf(before) : [])),
-    isrAskedAt: scenario.steps
-      .slice(0, shared)
-      .flatMap(({ question }, before) =>
-        isScripted && question?.about.of === 'isr' ? track.lastFrameOf(before) : [],
-      ),
+    askedAt: placed.map(({ askedAt }) => askedAt),
+    isrAskedAt: placed.flatMap(({ question, askedAt }) =>
+      isScripted && question.about.of === 'isr' ? askedAt : [],
+    ),
     stagingAt: (frame) => ({
       use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
