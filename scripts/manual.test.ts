@@ -104,3 +104,19 @@ test('every lesson in the guide to writing one runs without a problem, and so do
   for (const lesson of lessons)
     expect(await cli(['run', '-'], lesson)).toMatchObject({ code: 0, stderr: '' });
 });
+
+test('the settings of “An unclean election” elect a replica from outside the ISR', async () => {
+  const [, settings] =
+    /```yaml\n(title: An unclean election\n[^`]*)/.exec(read('docs/write-a-lesson.md')) ?? [];
+  const step = (name: string, ...lines: string[]) =>
+    [`## ${name}`, '```run', ...lines, '```'].join('\n');
+  const isolation = ['disconnect 2 1', 'disconnect 3 1', 'produce a', 'wait until acknowledgement'];
+  const lesson = [
+    `---\n${settings}---`,
+    step('Alone', ...isolation, 'expect isr=1'),
+    step('Elected', 'crash 1', 'wait until election', 'expect leader=2 values.2=none'),
+  ];
+  const { stdout, stderr } = await cli(['run', '-'], lesson.join('\n\n'));
+  expect(stderr).toBe('');
+  expect(stdout).toContain('End state: leader 2');
+});
