@@ -23,6 +23,7 @@ const viewport = { width: 1280, height: 720 };
 // `npm run test:rest` runs those with `@rest`, and `npm run test:full` every test.
 export default defineConfig({
   testDir: 'e2e',
+  globalSetup: './e2e/global-setup.ts',
   fullyParallel: true,
   // Tests spend a part of their time waiting, so four keep two cores busy.
   workers: 4,

@@ -1,12 +1,11 @@
 <script lang="ts">
   import { misconceptionOf } from '#content/misconceptions';
-  import { feedbackOf } from '#lessons/grading';
   import t from '#texts/present';
   import type { QuestionInfo } from '#worker/protocol/index';
   import { letterOf } from './stops';
   import PresenterPane from './PresenterPane.svelte';
 
-  /** A question, its answer and the feedback on each wrong guess, shown to the presenter before the audience sees it. */
+  /** A question and its answer, shown to the presenter before the audience sees it. */
   const { question, state }: { question: QuestionInfo; state: string } = $props();
   const misconception = $derived(
     question.corrects === null ? null : misconceptionOf(question.corrects),
@@ -22,13 +21,9 @@
     <p><strong>{question.ask}</strong></p>
     <ol class="stack">
       {#each question.choices as choice, index (index)}
-        {@const feedback = index === question.right ? null : feedbackOf(choice)}
         <li class="card option" class:right={index === question.right}>
           <b>{letterOf(index)}</b>
-          <span>
-            {choice.label}
-            {#if feedback !== null}<small>{feedback}</small>{/if}
-          </span>
+          <span>{choice.label}</span>
           {#if index === question.right}<i>{t().correctMark}</i>{/if}
         </li>
       {/each}
@@ -46,9 +41,6 @@
   }
   li span {
     flex: 1;
-  }
-  small {
-    display: block;
   }
   li.right {
     border: 2px solid var(--ok);
