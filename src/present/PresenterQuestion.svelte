@@ -1,11 +1,12 @@
 <script lang="ts">
   import { misconceptionOf } from '#content/misconceptions';
+  import { feedbackOf } from '#lessons/grading';
   import t from '#texts/present';
   import type { QuestionInfo } from '#worker/protocol/index';
   import { letterOf } from './stops';
   import PresenterPane from './PresenterPane.svelte';
 
-  /** A question and its answer, shown to the presenter before the audience sees it. */
+  /** A question, its answer and the feedback on each wrong guess, shown to the presenter before the audience sees it. */
   const { question, state }: { question: QuestionInfo; state: string } = $props();
   const misconception = $derived(
     question.corrects === null ? null : misconceptionOf(question.corrects),
@@ -31,6 +32,13 @@
     {#if misconception !== null}
       <p class="fine">{t().misconception(misconception.belief, misconception.right)}</p>
     {/if}
+    <!-- Among the choices, the feedback would push the right one out of view. -->
+    {#each question.choices as choice, index (index)}
+      {@const feedback = feedbackOf(choice)}
+      {#if index !== question.right && feedback !== null}
+        <p class="fine"><b>✗ {choice.label}</b> {feedback}</p>
+      {/if}
+    {/each}
   </div>
 </PresenterPane>
 
