@@ -365,3 +365,16 @@ test('the records of a crashed broker are neither solid nor hatched, also when t
   expect(looksOn(1)).toEqual(['stored', 'stored']);
   expect(looksOn(3)).toEqual(['hatched', 'hatched']);
 });
+
+test('retention moves LogStartOffset, as the metric’s description says', async () => {
+  await open('#/kafka/retention-and-high-watermark');
+  await press('End');
+  await tab('Metrics');
+  const group = await button(/kafka\.log:\s*type=Log\b/, 'metrics');
+  if (group.getAttribute('aria-expanded') === 'false') await click(group);
+  const rows = [...(await find('metrics')).querySelectorAll('tbody')].find((each) =>
+    textOf(each).includes('LogStartOffset'),
+  );
+  expect(textOf(rows)).toContain('It rises when records are deleted, on request or by retention.');
+  expect(Number(textOf(rows?.querySelector('[scope=row] + td + td')))).toBeGreaterThan(0);
+});
