@@ -88,7 +88,7 @@ describe.each([
   const folder = join(scratch, pack.name);
   const installed = join(folder, 'node_modules/isrscope');
   const isrscope = (...args: string[]) =>
-    spawnSync('npx', ['--no', '--', 'isrscope', ...args], {
+    spawnSync('npx', ['--no', '--loglevel=error', '--', 'isrscope', ...args], {
       cwd: folder,
       env,
       shell,
