@@ -7,6 +7,8 @@ import { optimizeLate } from './vite/v8-flags';
 
 optimizeLate();
 
+// The server and the programs under test inherit the environment. A test that needs the site's URL passes its own.
+delete process.env['SITE_URL'];
 // Worker processes load this file again without the command line, so the choice travels in the environment.
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
 // The headless shell opens a page for half the CPU of the full browser, but it cannot show a window.
@@ -21,6 +23,7 @@ const viewport = { width: 1280, height: 720 };
 // `npm run test:rest` runs those with `@rest`, and `npm run test:full` every test.
 export default defineConfig({
   testDir: 'e2e',
+  globalSetup: './e2e/global-setup.ts',
   fullyParallel: true,
   // Tests spend a part of their time waiting, so four keep two cores busy.
   workers: 4,
