@@ -30,6 +30,7 @@
   // svelte-ignore state_referenced_locally
   const presentation = new Presentation(context, ui, 'presenter', mode.take());
   const { navigation } = presentation;
+  const { lead } = presentation.link;
   const { whatIf } = $derived(presentation);
   let showsMenu = $state(false);
   let pointing = $state(false);
@@ -84,6 +85,14 @@
 </script>
 
 <PresentationKeys {presentation} onact={act} onlaser={setPointing} />
+
+<!-- A slider and the stage's controls change the run without going through the presentation. -->
+<svelte:document
+  onpointerdowncapture={lead}
+  onclickcapture={lead}
+  oninputcapture={lead}
+  onkeydowncapture={lead}
+/>
 
 <main
   class:small={small.current}

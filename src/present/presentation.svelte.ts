@@ -140,7 +140,9 @@ export class Presentation {
   readonly begin = (): void => {
     const { latest, opening } = this.start;
     const open = (): void => {
-      if (opening !== null) this.move(this.navigation.begin.bind(this.navigation, opening));
+      // The presenter window starts with a copy of what the audience view had saved, which may be out of date.
+      if (opening !== null && this.role === 'room')
+        this.move(this.navigation.begin.bind(this.navigation, opening));
     };
     this.context.discovery.forget();
     if (latest === null) open();

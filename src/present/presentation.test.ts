@@ -394,3 +394,16 @@ test.each([
     expect(presentation.seenSteps.map(({ choice }) => choice)).toEqual(choices);
   },
 );
+
+test('a presenter window that opens while a talk starts does not start it again', async () => {
+  vi.stubGlobal('location', { search: '?presenter=another' });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { context } = await room();
+  const item = { modelId: 'minikafka', scenarioId: lesson.id, beat: 'recover', note: '' };
+  const copied = newPresentation({ playlist: { title: '', items: [item] }, item: 0 });
+  const presenter = new Presentation(context, createUiContext(), 'presenter', copied);
+  presentations.push(presenter);
+  presenter.begin();
+  await settled(presenter);
+  expect(presenter.link.latest).toBeNull();
+});

@@ -46,8 +46,9 @@ export interface WindowChannel {
 
 /**
  * Keeps the two windows of a presentation in sync. The audience view, in which Present was pressed, decides which
- * presentation both show. Within that one, either can change the state, and the newest change wins. A window also
- * works alone. Every message carries its session id, because all sessions in a browser share the channel.
+ * presentation both show. Within that one, either can change the state, and the newest change wins. The presenter
+ * window only follows, unless a person has acted in it since it last followed. A window also works alone.
+ * Every message carries its session id, because all sessions in a browser share the channel.
  */
 export class WindowLink {
   /** Whether a window of the other role answers. */
@@ -66,6 +67,8 @@ export class WindowLink {
   private lastSent = '';
   /** States of the other window that are being followed. */
   private taking = 0;
+  /** Whether a person has acted in this window since it last followed. */
+  private hasActed = false;
   private hasEnded = false;
   private heardAt = 0;
   private readonly since = Date.now();
@@ -102,8 +105,14 @@ export class WindowLink {
     return this.taking > 0;
   }
 
-  /** Tells what is new here, if anything is. */
+  /** Notes that a person acts in this window, so that the other window follows whatever comes of it. */
+  readonly lead = (): void => {
+    this.hasActed = true;
+  };
+
+  /** Tells what a person's action has changed here, if anything. */
   readonly tell = (): void => {
+    this.lead();
     const state = this.presentation.state();
     const text = textOf(state);
     if (state?.presentationId === this.presentationId && text !== this.lastSent) {
@@ -118,6 +127,7 @@ export class WindowLink {
   async adopt({ changedAt, state }: Revision): Promise<void> {
     this.presentationId = state.presentationId;
     this.latest = { changedAt, state };
+    this.hasActed = false;
     this.taking += 1;
     this.presentation.save();
     try {
@@ -149,13 +159,21 @@ export class WindowLink {
   /** Also sends what the presentation did not do itself: playing, another scenario, a command. */
   private readonly look = (): void => {
     // What is half followed is no news: sent back, it would undo what the other does meanwhile.
-    if (!this.isFollowing) this.tell();
+    if (this.isFollowing) return;
+    if (this.role === 'room' || this.hasActed) this.tell();
+    else if (this.latest !== null && this.hasStrayed) void this.adopt(this.latest);
   };
 
   private readonly ask = (): void => {
     this.greet('hello');
     if (Date.now() - this.heardAt > GONE_MS) this.connected = false;
   };
+
+  /** Whether this window has left what it followed, as when its playback stops because a frame has not loaded. */
+  private get hasStrayed(): boolean {
+    const state = this.presentation.state();
+    return state !== null && textOf(state) !== this.lastSent;
+  }
 
   private get changedAt(): number {
     return this.latest?.changedAt ?? 0;

@@ -90,6 +90,26 @@ test('a window that joins mirrors the audience view, and then each controls the 
   expect(presenter.presentation.shown.black).toBe(true);
 });
 
+test('a presenter window that stops inside a step by itself catches up, and moves nobody', async () => {
+  const { open, wait } = world();
+  const room = open('room', 5);
+  await wait(500);
+  const presenter = open('presenter', 5, { saved: room.link.latest });
+  const frames = () => [room.presentation.shown.frame, presenter.presentation.shown.frame];
+  for (const frame of [9, 14]) {
+    room.presentation.shown = { ...room.presentation.shown, frame };
+    room.link.tell();
+    await wait(50);
+    presenter.presentation.shown = { ...presenter.presentation.shown, frame: frame - 3 };
+    await wait(1_500);
+    expect(frames()).toEqual([frame, frame]);
+    presenter.link.lead();
+    presenter.presentation.shown = { ...presenter.presentation.shown, frame: frame + 1 };
+    await wait(1_500);
+    expect(frames()).toEqual([frame + 1, frame + 1]);
+  }
+});
+
 test('what is half followed is not sent back', async () => {
   const { open, wait } = world();
   const room = open('room', 5);
@@ -124,6 +144,7 @@ test('a reloaded audience view resumes at the presenter’s position, and a new 
   room.link.end();
   await wait(1);
   expect(presenter.link.connected).toBe(false);
+  presenter.link.lead();
   presenter.presentation.shown = { ...presenter.presentation.shown, frame: 8 };
   await wait(1_000);
   const back = open('room', 5, { saved: room.link.latest });
@@ -151,6 +172,7 @@ test('in any order of opening, closing and reloading, both windows show the last
         const before = windows[role];
         if (action === 'move') {
           if (before === undefined || !running.has(role)) continue;
+          before.link.lead();
           before.presentation.shown = { ...before.presentation.shown, frame };
           known[role] = { presentationId: before.presentation.shown.presentationId, frame };
         } else {
