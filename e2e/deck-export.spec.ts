@@ -72,6 +72,7 @@ test('a talk becomes slides with titles, notes, and a clip that starts by itself
   const read = (path: string) => strFromU8(parts[path] ?? new Uint8Array());
   const slides = ITEMS.map((_, at) => read(`ppt/slides/slide${at + 1}.xml`));
   const [, step = '', summary = '', last = ''] = slides;
+  for (const xml of slides) expect(xml).toMatch(/<\/a:solidFill><a:effectLst\/><\/p:bgPr>/);
   expect(read('ppt/presentation.xml')).toContain('<p:sldSz cx="12192000" cy="6858000"');
   expect(matches(read('ppt/presentation.xml'), /(<p:sldId )/g)).toHaveLength(ITEMS.length);
 

@@ -58,6 +58,9 @@ function completeSlide(slide: Element, { headlineName, clip }: SlideAdditions): 
   }
   // A bullet has the size of its text anyway, and the schema does not allow the library's notation for that.
   for (const size of all(slide, 'a:buSzPct')) size.remove();
+  // The library writes a background without the list of effects that PowerPoint expects there.
+  for (const background of all(slide, 'p:bgPr'))
+    background.insertAdjacentHTML('beforeend', '<a:effectLst/>');
   // The library can give a clip the id of another shape.
   for (const [at, shape] of all(slide, 'p:cNvPr').entries()) shape.id = String(at + 1);
   const video = all(slide, 'a:videoFile')[0]?.closest('nvPicPr')?.firstElementChild;
