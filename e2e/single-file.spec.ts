@@ -142,7 +142,7 @@ test('a user’s talk keeps its texts, its picture and its lesson @rest', async 
   simulator,
   page,
 }) => {
-  const url = saved(await withSubject(template(), ownTalk()));
+  const url = saved(await withSubject(template(), ownTalk(), { withNotes: true }));
   await open(simulator, url);
   await expect(slide(page)).toContainText(HOSTILE);
   await page.reload();

@@ -5,14 +5,21 @@ import { readAs } from '#files/read-file';
 import type { ExportSubject } from '#files/single-file';
 import { writePlaylist } from '#files/write-playlist';
 import { lessonIn } from '#worker/lessons/file-problems';
-import { unstoredRun } from '#worker/links/write-link';
+import { shareCodeOf, unstoredRun } from '#worker/links/write-link';
 import { writeRunFile } from '#worker/runs/run-file';
 import { slidesLosingLinks, withPublicLinks } from '#files/slide-link';
 import { series } from '#i18n/words';
 import { siteUrlOf } from '#site/document';
 import t from '#texts/slides';
 import { existsSync } from 'node:fs';
-import { checkProblems, inputOf, playablesIn, replay, type Playable } from './sources';
+import {
+  checkProblems,
+  inputOf,
+  linkContentOf,
+  playablesIn,
+  replay,
+  type Playable,
+} from './sources';
 import { CliError, type Context } from './subcommand';
 
 /** The ids of the ready-made talks, as a list in a sentence. */
@@ -61,7 +68,9 @@ async function subjectOf(playable: Playable, context: Context): Promise<ExportSu
   if ('run' in playable) {
     const { title, modelId } = playable.run;
     const text = writeRunFile(unstoredRun(playable.run));
-    return { kind: 'run', title, modelId, text, shareCode: playable.link?.code };
+    const frame = Math.min(playable.link?.frame ?? 0, track.frameCount - 1);
+    const code = playable.link && (await shareCodeOf(linkContentOf(playable, track), track, frame));
+    return { kind: 'run', title, modelId, text, shareCode: code ?? undefined };
   }
   const lesson = lessonIn(playable, track);
   return {

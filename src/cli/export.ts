@@ -1,6 +1,7 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, extname, join } from 'node:path';
+import type { Sending } from '#files/outgoing';
 import { fitsSingleFile, withSubject } from '#files/single-file';
 import { LANGUAGE_CODES, languageOfTag } from '#i18n/languages';
 import { singleFilePath } from '#input/single-file-path';
@@ -19,7 +20,11 @@ import {
 interface Format {
   readonly summary: string;
   /** The file's content. Throws CliError. */
-  make(request: Omit<DeckRequest, 'format'>, context: Context): Promise<string | Uint8Array>;
+  make(
+    request: Omit<DeckRequest, 'format'>,
+    sending: Sending,
+    context: Context,
+  ): Promise<string | Uint8Array>;
 }
 
 /** The formats, by the extension of `--out`. */
@@ -27,11 +32,11 @@ const FORMATS: Readonly<Record<string, Format>> = {
   '.html': {
     summary:
       'The simulator in one file, which needs no network. It has no side tools, and so no drill',
-    async make({ subject, lang }, { installation }) {
+    async make({ subject, lang }, sending, { installation }) {
       if (!fitsSingleFile(subject))
         throw new CliError('This run is too large for an HTML file.', EXIT.failed);
       const path = join(await installation.singleFileFolder(), singleFilePath(lang));
-      return await withSubject(await readFile(path, 'utf8'), subject);
+      return await withSubject(await readFile(path, 'utf8'), subject, sending);
     },
   },
   '.pptx': deckFormat('pptx', 'A slide for each press, with editable text, notes and a clip'),
@@ -42,7 +47,7 @@ const EXTENSIONS = Object.keys(FORMATS).join(' or ');
 function deckFormat(format: DeckRequest['format'], summary: string): Format {
   return {
     summary,
-    async make(request, context) {
+    async make(request, _sending, context) {
       const recorder = await context.installation.loadRecorder();
       const { content, warnings } = await recorder
         .exportDeck({ ...request, format })
@@ -66,6 +71,7 @@ ${Object.entries(FORMATS)
   .map(([extension, { summary }]) => `               ${extension.padEnd(7)}${summary}`)
   .join('\n')}
   --lang CODE  ${LANGUAGE_CODES.join(' or ')} (en)
+  --notes      Put your talk's speaker notes into an HTML file. A .pptx always has them, and a .pdf never
   --dark       Dark slides, for .pptx and .pdf
   --no-clips   A .pptx with only the pictures at rest, which takes seconds instead of minutes
 
@@ -79,6 +85,7 @@ cannot be read.`,
     const { values, positionals } = parseOptions(args, {
       out: { type: 'string' },
       lang: { type: 'string', default: 'en' },
+      notes: { type: 'boolean', default: false },
       dark: { type: 'boolean', default: false },
       'no-clips': { type: 'boolean', default: false },
     });
@@ -95,12 +102,14 @@ cannot be read.`,
       throw new UsageError(`--lang is “${lang}”, but must be ${LANGUAGE_CODES.join(' or ')}.`);
     if (format === FORMATS['.html'] && (values.dark || values['no-clips']))
       throw new UsageError('--dark and --no-clips do not apply to an HTML file.');
+    if (format === FORMATS['.pdf'] && values.notes)
+      throw new UsageError('A PDF has no notes. Use --notes with .html, or export a .pptx.');
     if (isSameFile(name, out))
       throw new UsageError(`--out is the input “${name}”. Choose another name.`);
     const subject = await exportSubjectOf(name, context);
     const theme = values.dark ? 'dark' : 'light';
     const request = { subject, lang: language, theme, hasClips: !values['no-clips'] } as const;
-    await write(out, () => format.make(request, context));
+    await write(out, () => format.make(request, { withNotes: values.notes }, context));
     await context.print(`Wrote ${out} (${(statSync(out).size / 1e6).toFixed(1)} MB)`);
     return EXIT.ok;
   },

@@ -1,17 +1,20 @@
 import { LINK_BYTES_MAX } from '#core/limits';
-import type { TrackHandle } from '#engine/track-handle';
-import { writeLesson } from '#files/lesson-format';
 import { linkCode } from '#files/link-code';
 import { LONG_LINK } from '#input/share-code';
-import { readAs, type Source } from '#files/read-file';
-import { writePlaylist } from '#files/write-playlist';
+import { outgoingTalk, type Sending } from '#files/outgoing';
+import type { Source } from '#files/read-file';
 import { linkNameOf } from '#input/scenario-aliases';
-import { scenarioLoaders } from '#content/scenario-loaders';
-import { lessonIn } from '#worker/lessons/file-problems';
-import { shareCodeOf, type LinkContent } from '#worker/links/write-link';
+import { shareCodeOf } from '#worker/links/write-link';
 import { warnOfReach } from './link-warning';
 import { DEFAULT_PAGE_URL } from './serve';
-import { checkProblems, inputOf, playablesIn, replay, type Playable } from './sources';
+import {
+  checkProblems,
+  inputOf,
+  linkContentOf,
+  playablesIn,
+  replay,
+  type Playable,
+} from './sources';
 import {
   CliError,
   EXIT,
@@ -22,12 +25,13 @@ import {
 } from './subcommand';
 
 export const subcommand: Subcommand = {
-  help: () => `Prints the link that Share copies in the page. The link carries the whole file, so it needs no server of its own.
+  help: () => `Prints the link that Share copies in the page. The link carries all that it shows, so it needs no server of its own.
 
   FILE         A run, lesson or playlist file, or - for the standard input. A link also works, and a scenario's id
                gives a link to the player instead of the article
   --base URL   Where the page is served (${DEFAULT_PAGE_URL}, as by isrscope serve)
   --frame N    The frame at which a run or lesson opens (0), or "end"
+  --notes      Put a talk's speaker notes into the link, where everyone who gets it can read them
 
 Exits with 1 if the file is too large for a link or is Markdown with a failed expectation, and with 2 if it cannot be read.`,
 
@@ -35,6 +39,7 @@ Exits with 1 if the file is too large for a link or is Markdown with a failed ex
     const { values, positionals } = parseOptions(args, {
       base: { type: 'string', default: DEFAULT_PAGE_URL },
       frame: { type: 'string' },
+      notes: { type: 'boolean', default: false },
     });
     const [name] = positionals;
     if (name === undefined || positionals.length > 1) throw new UsageError('Name one file.');
@@ -43,7 +48,7 @@ Exits with 1 if the file is too large for a link or is Markdown with a failed ex
     const [playable] = await playablesIn(input, context);
     if ('source' in input && input.source.kind === 'playlist') {
       if (values.frame !== undefined) throw new UsageError('A talk has no --frame.');
-      url.hash = await playlistHash(input.source);
+      url.hash = await playlistHash(input.source, { withNotes: values.notes });
     } else if (playable !== undefined) url.hash = await runHash(playable, values.frame, context);
     await context.print(url.href);
     warnOfReach(url.href, 'name a public copy of isrscope with --base', context);
@@ -78,27 +83,13 @@ async function runHash(
   }
   if ('scenario' in playable)
     return `/${track.modelId}/${linkNameOf(playable.scenario.id)}/${frame}`;
-  const code = await shareCodeOf(contentOf(playable, track), track, frame);
+  const code = await shareCodeOf(linkContentOf(playable, track), track, frame);
   if (code === null) throw tooLarge();
   return `/${track.modelId}/${code}`;
 }
 
-function contentOf(
-  playable: Exclude<Playable, { scenario: unknown }>,
-  track: TrackHandle,
-): LinkContent {
-  if ('lesson' in playable) return { run: null, lesson: lessonIn(playable, track) };
-  const { run, link } = playable;
-  const text = link?.lessonText ?? null;
-  return {
-    run: scenarioLoaders.has(run.scenarioId ?? '') ? run : { ...run, scenarioId: null },
-    lesson: text === null ? null : readAs('lesson', { text, name: null }),
-  };
-}
-
-async function playlistHash(source: Source): Promise<string> {
-  const { lessons, ...playlist } = readAs('playlist', source);
-  const text = writePlaylist(playlist, lessons.map(writeLesson));
+async function playlistHash(source: Source, sending: Sending): Promise<string> {
+  const text = outgoingTalk(source, sending);
   if (Buffer.byteLength(text) > LINK_BYTES_MAX) throw tooLarge();
   return `/playlists/${await linkCode(text)}`;
 }

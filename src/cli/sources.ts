@@ -7,6 +7,7 @@ import { readLessonFile, type LessonFile } from '#files/lesson-file';
 import { writeLesson } from '#files/lesson-format';
 import { linkRouteOf } from '#files/link-route';
 import { likelyName, matchingName } from '#files/names';
+import { outgoingLesson } from '#files/outgoing';
 import { problemOf } from '#files/playlist-problem';
 import {
   checkSize,
@@ -29,9 +30,9 @@ import { replayInput, type ReplayOptions } from '#worker/runs/replay';
 import { tryNamesOf } from '#lessons/try-it/try-it';
 import { checkVariations } from '#worker/try-it/requests';
 import { figureLoaders } from '#worker/essay/figure-lessons';
-import { fileProblems } from '#worker/lessons/file-problems';
+import { fileProblems, lessonIn } from '#worker/lessons/file-problems';
 import { replayLesson } from '#worker/lessons/replay-lesson';
-import { unstoredRun } from '#worker/links/write-link';
+import { unstoredRun, type LinkContent } from '#worker/links/write-link';
 import { scenarioRun } from '#worker/storage/run';
 import { STORED_IN_BROWSER, wrongLinkError } from './link-advice';
 import { showingProgress } from './progress';
@@ -212,8 +213,23 @@ export async function replay(
 /** Keeps a link or a video from being made of Markdown that disagrees with its run. Throws CliError. */
 export function checkProblems(playable: Playable, track: TrackHandle): void {
   if (!('lesson' in playable) || !playable.isMarkdown) return;
-  const problems = fileProblems(playable, track, playable.label);
+  const lesson = outgoingLesson(playable.lesson);
+  const problems = fileProblems({ ...playable, lesson }, track, playable.label);
   if (problems.length > 0) throw new CliError(problems.join('\nisrscope: '), EXIT.failed);
+}
+
+/** What a link to a lesson or a run is made from. */
+export function linkContentOf(
+  playable: Exclude<Playable, { scenario: unknown }>,
+  track: TrackHandle,
+): LinkContent {
+  if ('lesson' in playable) return { run: null, lesson: lessonIn(playable, track) };
+  const { run, link } = playable;
+  const text = link?.lessonText ?? null;
+  return {
+    run: scenarioLoaders.has(run.scenarioId ?? '') ? run : { ...run, scenarioId: null },
+    lesson: text === null ? null : readAs('lesson', { text, name: null }),
+  };
 }
 
 /** Turns an InputError about a file into a CliError with its line and column. Other errors stay as they are. */

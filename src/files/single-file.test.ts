@@ -16,7 +16,7 @@ const hostile = fc.string({
 test('no text leaves the subject’s element, and every text is read back', async () => {
   await fc.assert(
     fc.asyncProperty(hostile, hostile, async (title, text) => {
-      const subject: ExportSubject = { kind: 'playlist', title, text };
+      const subject: ExportSubject = { kind: 'run', title, modelId: 'kafka', text };
       const html = await withSubject(`${START}earlier-subject${END}`, subject);
       const code = html.slice(START.length, -END.length);
       expect(html).toBe(START + code + END);

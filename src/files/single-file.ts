@@ -1,6 +1,9 @@
 /** Puts a talk, a lesson or a run into the single HTML file, which vite/single-file builds without one. */
 import { RUN_FILE_BYTES_MAX } from '#core/limits';
 import { compress, decompress } from './link-code';
+import { writeLesson } from './lesson-format';
+import { outgoingLesson, outgoingTalk, type Sending } from './outgoing';
+import { readAs } from './read-file';
 import { SHARED_BYTES_MAX } from './share-code';
 
 /** What an export saves. `title` names its file, and `text` is a playlist file, a lesson file or a run file. */
@@ -29,10 +32,24 @@ export function fitsSingleFile(subject: ExportSubject): boolean {
   return subject.kind !== 'run' || new Blob([subject.text]).size <= SHARED_BYTES_MAX;
 }
 
-/** Replaces the file's subject. It is written in base64url, so none of its texts can be read as HTML. */
-export async function withSubject(html: string, subject: ExportSubject): Promise<string> {
-  const code = await compress(JSON.stringify(subject));
+/** Replaces the file's subject with what may leave of this one. It is written in base64url, so none of its texts can be read as HTML. */
+export async function withSubject(
+  html: string,
+  subject: ExportSubject,
+  sending: Sending = { withNotes: false },
+): Promise<string> {
+  const code = await compress(JSON.stringify(outgoingSubject(subject, sending)));
   return html.replace(SUBJECT, (_, start: string) => start + code);
+}
+
+function outgoingSubject(subject: ExportSubject, sending: Sending): ExportSubject {
+  if (subject.kind !== 'playlist' && subject.kind !== 'lesson') return subject;
+  const source = { text: subject.text, name: null };
+  const text =
+    subject.kind === 'playlist'
+      ? outgoingTalk(source, sending)
+      : writeLesson(outgoingLesson(readAs('lesson', source)));
+  return { ...subject, text };
 }
 
 /** Reads what {@link withSubject} has written; null for a file without a subject. Rejects with InputError if it is damaged. */

@@ -1,5 +1,6 @@
 import { screen } from '@testing-library/dom';
-import { expect, test } from 'vitest';
+import { expect, test, onTestFinished, vi } from 'vitest';
+import { readSubject } from '#files/single-file';
 import { sampled } from '#testing/sweep';
 import {
   all,
@@ -116,9 +117,17 @@ test('a playlist is saved as a file, deleted and opened again; a damaged one los
 
 test('a link opens a playlist in another browser; a damaged link says what is wrong', async () => {
   await make();
+  await click(field('with my notes'));
   await click(button('Copy the link'));
   const address = await valueOf(field('Link to this talk'));
+  expect(await field('with my notes')).not.toBeChecked();
+  await click(button('Copy the link'));
+  await expectText(document.body, 'Your notes are not in the link.');
+  const withoutNotes = await valueOf(field('Link to this talk'));
   await emptyProfile();
+  await load(withoutNotes);
+  await expect.poll(stepNames).toEqual(ORDER);
+  expect(textOf(document.body)).not.toContain(NOTE);
   await load(address);
   await expectText('playlist-title', TITLE);
   await expect.poll(stepNames).toEqual(ORDER);
@@ -130,6 +139,28 @@ test('a link opens a playlist in another browser; a damaged link says what is wr
   await expectText(byRole('alert'), 'The link is incomplete or damaged');
   await click(link('Go to my talks'));
   await link(new RegExp(TITLE));
+});
+
+test('an HTML file has the notes only if they are ticked in this dialog', async () => {
+  const template = '<script type="text/plain" id="isrscope-subject"></script>';
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response(template)));
+  const made = vi.spyOn(URL, 'createObjectURL');
+  onTestFinished(() => {
+    vi.unstubAllGlobals();
+    made.mockRestore();
+  });
+  await make();
+  for (const withNotes of [true, false]) {
+    await click(button('Export…'));
+    expect(await field(/^With my notes/)).not.toBeChecked();
+    if (withNotes) await click(field(/^With my notes/));
+    await click(button('Export'));
+    await link('Save the HTML file');
+    const [, code = ''] = (await (made.mock.lastCall?.[0] as Blob).text()).split(/>|<\//);
+    expect(JSON.stringify(await readSubject(code)).includes(NOTE)).toBe(withNotes);
+    await click(button('Close'));
+    await click(button('Discard it'));
+  }
 });
 
 test('an item that this version does not have is named, and is not presented', async () => {
@@ -157,6 +188,7 @@ test('slides are added and edited, travel in a link, and stay plain text @full',
   await expectText(document.body, 'Slide 7 cannot be presented: heading: is missing');
   await fill(field('Heading of slide 7'), '<i>Sum</i>');
   await fill(field('Text of slide 7'), '**One**\n<img src=x>');
+  await click(field('with my notes'));
   await click(button('Copy the link'));
   const address = await valueOf(field('Link to this talk'));
   await emptyProfile();

@@ -2,13 +2,14 @@
   import t from '#texts/playlist';
   import { tick } from 'svelte';
   import {
+    hasNotes,
     SLIDE_KINDS,
     type Playlist,
     type PlaylistItem,
     type PlaylistPosition,
     type PlaylistSlide,
   } from '#lessons/playlist';
-  import { lastingItems, portablePlaylist } from './carried-lessons';
+  import { lastingItems, playlistCodeOf, playlistFileOf } from './carried-lessons';
   import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
   import { fileNameOf } from '#i18n/file-name';
   import { paragraph } from '#i18n/words';
@@ -17,7 +18,6 @@
   import { copyToClipboard } from '#app/ui/clipboard';
   import { titled, withItems, withNewSlide } from './edit';
   import { lengthText, slideKindName } from './labels';
-  import { linkCode } from '#files/link-code';
   import { LONG_LINK } from '#input/share-code';
   import { playlistStore } from './store.svelte';
   import { saveFile } from '#app/run/run-files';
@@ -45,6 +45,8 @@
   let deleting = $state(false);
   /** The link, where the browser did not let it be copied. */
   let link = $state<string | null>(null);
+  /** Whether the next link carries the notes. Each link needs its own tick. */
+  let withNotes = $state(false);
   /** The title as it is being typed. The saved one is trimmed, and is never empty. */
   let typed = $state.raw<{ id: string; title: string } | null>(null);
 
@@ -69,22 +71,22 @@
   }
 
   async function download(): Promise<void> {
-    saveFile(
-      fileNameOf(playlist.title, 'playlist.json'),
-      await portablePlaylist(session, playlist, 'file'),
-    );
+    saveFile(fileNameOf(playlist.title, 'playlist.json'), await playlistFileOf(session, playlist));
     playlistStore.markDownloaded(id);
   }
 
   async function copyLink(): Promise<void> {
-    const code = await linkCode(await portablePlaylist(session, playlist, 'link'));
+    const sending = { withNotes };
+    const code = await playlistCodeOf(session, playlist, sending);
     const url = pageLink(`#/playlists/${code}`);
     const isCopied = await copyToClipboard(url);
     const warning = url.length > LONG_LINK ? [t().longLinkWarning] : [];
     link = isCopied ? null : url;
+    withNotes = false;
     notify(
       paragraph([
         isCopied ? t().linkCopied : t().copyLinkManually,
+        ...(hasNotes(playlist) ? [sending.withNotes ? t().linkHasNotes : t().linkHasNoNotes] : []),
         ...linkWarning(url),
         ...warning,
       ]),
@@ -112,7 +114,17 @@
 {/if}
 <p class="inline">
   <PresentPlaylist {id} {onpresent} {catalogue} {playlist} />
-  <button type="button" onclick={() => session.attempt(copyLink)}>{t().copyLink}</button>
+  <span class="inline" role="group" aria-labelledby="copy-talk-link">
+    <button id="copy-talk-link" type="button" onclick={() => session.attempt(copyLink)}>
+      {t().copyLink}
+    </button>
+    {#if hasNotes(playlist)}
+      <label class="option">
+        <input type="checkbox" bind:checked={withNotes} />
+        {t().withNotes}
+      </label>
+    {/if}
+  </span>
   <button type="button" onclick={() => session.attempt(download)}>{t().saveAsFile}</button>
   {#if deleting}
     <button

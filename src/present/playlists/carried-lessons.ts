@@ -1,8 +1,11 @@
 import { LINK_BYTES_MAX, PLAYLIST_BYTES_MAX } from '#core/limits';
 import { writeLesson } from '#files/lesson-format';
 import type { Content } from '#files/kinds';
+import { linkCode } from '#files/link-code';
+import { lessonOfTalk, outgoingTalk, type Sending } from '#files/outgoing';
+import { readAs } from '#files/read-file';
 import { PLAYLIST_LESSONS_MAX } from '#lessons/lesson-limits';
-import { GUEST_PREFIX, isUserLessonId } from '#lessons/user-lesson';
+import { GUEST_PREFIX, isOwnLessonId, isUserLessonId } from '#lessons/user-lesson';
 import { scenarioOf } from '#app/run/scenario-of';
 import type { Session } from '#app/run/session.svelte.ts';
 import { RejectedRequest } from '#app/run/simulator';
@@ -12,12 +15,8 @@ import { writePlaylist } from '#files/write-playlist';
 
 /** In this browser, a playlist names the user's lessons by id. In a file or a link, it carries them along. */
 
-/** The text of a playlist's file or link. Rejects with RejectedRequest. */
-export async function portablePlaylist(
-  session: Session,
-  playlist: Playlist,
-  target: 'file' | 'link',
-): Promise<string> {
+/** The text of a playlist's file, which has its notes and its whole lessons. Rejects with RejectedRequest. */
+export async function playlistFileOf(session: Session, playlist: Playlist): Promise<string> {
   const ids = new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId));
   // The item of a deleted lesson stays, and is marked wherever the playlist is opened.
   const carried = [...ids].filter((id) => isUserLessonId(id) && scenarioOf(session.catalogue, id));
@@ -28,18 +27,30 @@ export async function portablePlaylist(
     playlist,
     files.map((file) => file.text),
   );
-  const rejection = (reason: string, advice: string) =>
-    new RejectedRequest({ kind: 'input', field: null, reason, advice });
   if (files.length > PLAYLIST_LESSONS_MAX || text.length > PLAYLIST_BYTES_MAX) {
     throw rejection(
       t().tooLargeForFile(PLAYLIST_LESSONS_MAX, PLAYLIST_BYTES_MAX / 2 ** 20),
       t().splitPlaylist,
     );
   }
-  if (target === 'link' && new Blob([text]).size > LINK_BYTES_MAX) {
+  return text;
+}
+
+/** The code in a playlist's link. Rejects with RejectedRequest. */
+export async function playlistCodeOf(
+  session: Session,
+  playlist: Playlist,
+  sending: Sending,
+): Promise<string> {
+  const text = outgoingTalk({ text: await playlistFileOf(session, playlist), name: null }, sending);
+  if (new Blob([text]).size > LINK_BYTES_MAX) {
     throw rejection(t().tooLargeForLink(LINK_BYTES_MAX / 2 ** 20), t().sendFile);
   }
-  return text;
+  return await linkCode(text);
+}
+
+function rejection(reason: string, advice: string): RejectedRequest {
+  return new RejectedRequest({ kind: 'input', field: null, reason, advice });
 }
 
 /**
@@ -54,9 +65,20 @@ export async function adoptPlaylist(
   const ids = new Map<string, string>();
   for (const lesson of lessons) {
     const text = writeLesson(lesson);
+    if (keep && text === (await ownPartOf(session, lesson.id, items))) continue;
     ids.set(lesson.id, (await session.request({ type: 'addLesson', text, name: null, keep })).id);
   }
   return { title, items: await withIds(session, items, ids) };
+}
+
+/**
+ * What a link to these items carries of one of the user's lessons; null if they have no such lesson. By this, a link that
+ * returns to its author uses the whole lesson, and adds no shorter copy with the same title.
+ */
+async function ownPartOf(session: Session, id: string, items: readonly PlaylistItem[]) {
+  if (!isOwnLessonId(id) || scenarioOf(session.catalogue, id) === null) return null;
+  const { text } = await session.request({ type: 'exportLesson', id });
+  return writeLesson(lessonOfTalk(readAs('lesson', { text, name: null }), items));
 }
 
 /**

@@ -4,8 +4,10 @@ import { createRunContext } from '#app/run/context';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { createUiContext } from '#app/ui/context';
 import { scenarios } from '#content/catalogue';
+import { writeLesson } from '#files/lesson-format';
 import { firstSentence } from '#i18n/words';
 import type { PlaylistItem } from '#lessons/playlist';
+import type { Scenario } from '#lessons/scenario';
 import { Presentation } from '../presentation.svelte';
 
 const PAINT_MS = 200;
@@ -33,8 +35,12 @@ export function useTalkClock(): void {
   });
 }
 
-/** Presents a talk from one of its items, or a lesson by its id. `press` and `watch` return every picture up to the next rest. */
-export async function talk(items: readonly PlaylistItem[] | string, item = 0) {
+/** Presents a talk from one of its items, or a lesson by its id, in a browser that has the lessons `own`. `press` and `watch` return every picture up to the next rest. */
+export async function talk(
+  items: readonly PlaylistItem[] | string,
+  item = 0,
+  own: readonly Scenario[] = [],
+) {
   const ui = createUiContext();
   const { simulator } = realSimulator(undefined, { scenarios });
   let pending = 0;
@@ -52,6 +58,8 @@ export async function talk(items: readonly PlaylistItem[] | string, item = 0) {
     discovers: () => true,
   });
   const { session, player } = context;
+  for (const lesson of own)
+    await session.request({ type: 'restoreLesson', id: lesson.id, text: writeLesson(lesson) });
   const isLesson = typeof items === 'string';
   const start = isLesson
     ? { scenarioId: items, at: 0 }
@@ -72,6 +80,7 @@ export async function talk(items: readonly PlaylistItem[] | string, item = 0) {
       pictures.push({
         position: session.position,
         pace: player.pace,
+        caption: presentation.navigation.question?.ask ?? presentation.sentence,
         headline: firstSentence(presentation.sentence),
       });
       if (!player.playing) return pictures;

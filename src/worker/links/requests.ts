@@ -13,7 +13,7 @@ import { writeRunFile } from '../runs/run-file';
 import { sameData } from '#core/same-data';
 import type { RunContext } from '../runs/run-context';
 import { differs } from './checksum';
-import { withLink, type Link } from './read-link';
+import { replayLink, withLink, type Link } from './read-link';
 import { shareCodeOf, unstoredRun } from './write-link';
 
 /**
@@ -24,7 +24,12 @@ export async function portableId(
   context: RunContext,
   { id, frame }: { id: string; frame: FrameIndex | null },
 ): Promise<{ readonly type: 'portableId'; readonly id: string | null }> {
-  if (isShareCode(id)) return { type: 'portableId', id };
+  if (isShareCode(id)) {
+    // A code that an earlier release wrote may hold more than it shows.
+    const { link, track } = await replayLink(id);
+    const at = link.frame === null ? null : Math.min(link.frame, track.frameCount - 1);
+    return { type: 'portableId', id: await shareCodeOf(link, track, at) };
+  }
   const found = await findRun(context, id);
   if (found === null) throw notFound('run', id);
   const { run, track } = found;

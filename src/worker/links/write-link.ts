@@ -1,12 +1,15 @@
 import type { FrameIndex } from '#core/ids';
+import { sameData } from '#core/same-data';
 import type { TrackHandle } from '#engine/track-handle';
 import { writeLesson } from '#files/lesson-format';
+import { lessonOfBranch, outgoingLesson } from '#files/outgoing';
 import type { RunFile } from '#files/run-format';
 import { writeShareCode } from '#files/share-code';
 import type { Scenario } from '#lessons/scenario';
 import { asUserLesson } from '#lessons/user-lesson';
 import type { RunSource } from '../storage/run';
 import { writeRunFile } from '../runs/run-file';
+import { sharedCommands } from '../scenarios/lesson';
 import { checksumOf } from './checksum';
 
 /** What a link carries: a lesson, or a run with the user's lesson that it branched from, if any. */
@@ -25,12 +28,14 @@ export async function shareCodeOf(
 ): Promise<string | null> {
   const position = { frame, checksum: checksumOf(track, frame) };
   if (run === null) {
-    return await writeShareCode({ ...position, text: portableText(lesson), lessonText: null });
+    const text = portableText(outgoingLesson(lesson));
+    return await writeShareCode({ ...position, text, lessonText: null });
   }
+  const shared = sameData(lesson?.config, track.config) ? sharedCommands(lesson, track) : null;
   return await writeShareCode({
     ...position,
     text: writeRunFile(unstoredRun(lesson === null ? run : { ...run, scenarioId: null })),
-    lessonText: lesson === null ? null : portableText(lesson),
+    lessonText: lesson === null ? null : portableText(lessonOfBranch(lesson, shared)),
   });
 }
 

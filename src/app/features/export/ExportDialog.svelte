@@ -30,10 +30,11 @@
   const isChoosing = $derived(phase.kind === 'choosing' || phase.kind === 'failed');
   let status = $state<ExportStatus>();
   let hasStarted = false;
+  let withNotes = $state(false);
 
   function exportHtml(load: NonNullable<typeof saved>): Promise<void> {
     return exporter.start(async ({ signal }) => {
-      const file = await htmlFileOf(await load(), chosen().language, signal);
+      const file = await htmlFileOf(await load(), chosen().language, signal, { withNotes });
       return { files: [{ kind: 'html', name: `${fileName}.html`, file }] };
     });
   }
@@ -74,6 +75,12 @@
         </p>{/each}
     {/if}
     {#if format === 'html' && saved}
+      {#if subject.hasOwnNotes}
+        <label class="option">
+          <input type="checkbox" bind:checked={withNotes} />
+          {t().withNotes}
+        </label>
+      {/if}
       <button type="button" class="primary" onclick={() => exportHtml(saved)}>{t().export}</button>
     {:else if (format === 'pptx' || format === 'pdf') && deck}
       <DeckPanel {format} subject={deck} {fileName} {exporter} />

@@ -1,3 +1,4 @@
+import { readyMadeTalk } from '#content/talks/talks';
 import { stemOf } from '#i18n/file-name';
 import type { ComparisonInfo, ComparisonSource, RunInfo, StepInfo } from '#worker/protocol/index';
 import { playlistToShow } from '#present/playlists/find-playlist';
@@ -6,7 +7,7 @@ import { comparisonSubject, runSubject, type VideoSubject } from '#video/subject
 import type { ExportSubject } from '#files/single-file';
 import { slidesLosingLinks } from '#files/slide-link';
 import { series } from '#i18n/words';
-import type { PlaylistSlide } from '#lessons/playlist';
+import { hasNotes, type PlaylistSlide } from '#lessons/playlist';
 import { toolSlides } from '#present/playlists/talk-endings';
 import t from '#texts/slides';
 import { fileStemOf } from '../../run/file-stem';
@@ -21,6 +22,8 @@ export interface Exportable {
   readonly fileName: string;
   /** What the HTML file holds. Rejects with RejectedRequest. */
   readonly saved?: () => Promise<ExportSubject>;
+  /** Whether it is a talk with notes of the user's. Those of a ready-made talk are a part of the application. */
+  readonly hasOwnNotes?: boolean;
   readonly deck?: DeckSubject;
   readonly video?: VideoSubject;
   /** The slides that side tools add to a ready-made talk. */
@@ -69,6 +72,7 @@ export async function talkToExport(session: Session, id: string): Promise<Export
   return {
     fileName: stemOf(playlist.title, 'talk'),
     saved: () => subjectOfPlaylist(session, playlist, id),
+    hasOwnNotes: readyMadeTalk(id) === undefined && hasNotes(playlist),
     deck: { playlist },
     toolSlides: toolSlides(id),
     handout: `#/handout/${id}`,

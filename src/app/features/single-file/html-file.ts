@@ -1,3 +1,4 @@
+import type { Sending } from '#files/outgoing';
 import { fitsSingleFile, isSingleFile, withSubject, type ExportSubject } from '#files/single-file';
 import type { Language } from '#i18n/languages';
 import { singleFilePath } from '#input/single-file-path';
@@ -13,11 +14,12 @@ export async function htmlFileOf(
   subject: ExportSubject,
   language: Language,
   signal: AbortSignal,
+  sending?: Sending,
 ): Promise<Blob> {
   if (!fitsSingleFile(subject)) throw new Error(t().runTooLarge);
   const original = unpacked()?.original;
   const html = original === undefined ? await download(language, signal) : copy(original, language);
-  const saved = await withSubject(html, subject);
+  const saved = await withSubject(html, subject, sending);
   signal.throwIfAborted();
   return new Blob([saved], { type: 'text/html' });
 }

@@ -2,7 +2,7 @@ import { readyMadeTalk } from '#content/talks/talks';
 import type { ExportSubject } from '#files/single-file';
 import type { Playlist } from '#lessons/playlist';
 import { isUserLessonId } from '#lessons/user-lesson';
-import { portablePlaylist } from '#present/playlists/carried-lessons';
+import { playlistFileOf } from '#present/playlists/carried-lessons';
 import type { RunInfo } from '#worker/protocol/index';
 import { withPublicLinks } from '#files/slide-link';
 import type { Session } from '../../run/session.svelte';
@@ -33,6 +33,6 @@ export async function subjectOfPlaylist(
   return {
     kind: 'playlist',
     title,
-    text: await portablePlaylist(session, { title, items }, 'file'),
+    text: await playlistFileOf(session, { title, items }),
   };
 }
