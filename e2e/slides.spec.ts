@@ -13,7 +13,8 @@ import { expect, test, SimulatorPage } from './simulator-page';
 const LINK = 'https://tools.example/handout';
 const CODE = 'acks=all\n  <b>min.insync.replicas</b>=2';
 const PICTURE = readFileSync('docs/pictures/embed.png');
-const padded = (bytes: number): Buffer => Buffer.concat([PICTURE], bytes);
+const padded = (bytes: number): Buffer =>
+  Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" width="3" height="2"/>'.padEnd(bytes));
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function expectQrCode(area: Locator, url: string): Promise<void> {

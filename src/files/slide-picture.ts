@@ -3,8 +3,9 @@ import { PHOTO_SIDE_MAX, SLIDE_PICTURE_BYTES_MAX, SLIDE_PICTURE_SIDE_MAX } from 
 import { InputError } from '#core/model';
 import { number } from '#i18n/format';
 import t from '#texts/slide-file';
+import { WITHOUT_METADATA, type PictureType } from './picture-metadata';
 
-const BITMAP_TYPES = ['png', 'jpeg', 'gif', 'webp'];
+const BITMAP_TYPES = ['png', 'jpeg', 'gif', 'webp'] as const;
 
 /** Throws InputError if a file is too large for a slide. Call it before loading the file. */
 export function checkPictureSize(bytes: number, most = SLIDE_PICTURE_BYTES_MAX): void {
@@ -13,40 +14,40 @@ export function checkPictureSize(bytes: number, most = SLIDE_PICTURE_BYTES_MAX):
   throw new InputError('picture', t().tooLarge(inKiB(bytes), inKiB(most)));
 }
 
-/** A picture file as a data URL. Throws InputError. */
+/** A picture file as a data URL without metadata. Throws InputError. */
 export function pictureDataOf(bytes: Uint8Array): string {
-  const prefix = prefixOf(bytes);
-  return prefix + btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  return dataUrlOf(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 }
 
-/** Checks a data URL from a file, and returns it without line breaks and with its true type. Throws InputError. */
+/**
+ * Checks a data URL from a file, a link or storage, and returns it with its true type and without metadata. Every picture of a
+ * talk is read here, so no export can pass metadata on. Throws InputError.
+ */
 export function readPictureData(url: string): string {
   const [prefix] = /^\s*data:[^,]{0,100};base64,/i.exec(url) ?? [];
   if (prefix === undefined) throw new InputError('picture', t().notEmbedded);
-  const base64 = url.slice(prefix.length).replaceAll(/\s/g, '');
-  return prefixOf(bytesOf(base64)) + base64;
+  return dataUrlOf(decoded(url.slice(prefix.length).replaceAll(/\s/g, '')));
 }
 
-function bytesOf(base64: string): Uint8Array {
+function decoded(base64: string): string {
   try {
-    const binary = atob(base64);
-    // A loop is several times faster than `map`, and a work file can hold dozens of pictures.
-    const bytes = new Uint8Array(binary.length);
-    for (let at = 0; at < binary.length; at += 1) bytes[at] = binary.charCodeAt(at);
-    return bytes;
+    return atob(base64);
   } catch {
     throw new InputError('picture', t().damaged);
   }
 }
 
-/** The start of a picture's data URL. The content decides the type, because a file's name may be wrong. */
-function prefixOf(bytes: Uint8Array): string {
-  checkPictureSize(bytes.length);
-  if (isSvg(bytes)) return 'data:image/svg+xml;base64,';
-  return `data:image/${bitmapIn(bytes, SLIDE_PICTURE_SIDE_MAX).type};base64,`;
+/** The content decides the type, because a file's name may be wrong. */
+function dataUrlOf(binary: string): string {
+  checkPictureSize(binary.length);
+  // A loop is several times faster than `map`, and a work file can hold dozens of pictures.
+  const bytes = new Uint8Array(binary.length);
+  for (let at = 0; at < binary.length; at += 1) bytes[at] = binary.charCodeAt(at);
+  const type = isSvg(bytes) ? 'svg+xml' : bitmapIn(bytes, SLIDE_PICTURE_SIDE_MAX).type;
+  return `data:image/${type};base64,${btoa(WITHOUT_METADATA[type](binary))}`;
 }
 
-/** Whether a picture is too large for a slide, or may tell where and by whom it was taken. Throws InputError. */
+/** Whether a picture is a photo, which is scaled down, or is too large for a slide. Throws InputError. */
 export function needsRedrawing(bytes: Uint8Array): boolean {
   if (isSvg(bytes)) return false;
   const { width, height, type } = bitmapIn(bytes, PHOTO_SIDE_MAX);
@@ -55,24 +56,24 @@ export function needsRedrawing(bytes: Uint8Array): boolean {
   return (
     type === 'jpeg' ||
     bytes.length > SLIDE_PICTURE_BYTES_MAX ||
-    Math.max(width, height) > SLIDE_PICTURE_SIDE_MAX ||
-    /eXIf|EXIF|XMP |tEXt|[iz]TXt/.test(new TextDecoder('latin1').decode(bytes))
+    Math.max(width, height) > SLIDE_PICTURE_SIDE_MAX
   );
 }
 
 function bitmapIn(
   bytes: Uint8Array,
   mostPixels: number,
-): { width: number; height: number; type: string } {
+): { width: number; height: number; type: PictureType } {
   const image = imageDimensionsFromData(bytes);
-  if (image === undefined || !BITMAP_TYPES.includes(image.type)) {
+  const type = BITMAP_TYPES.find((each) => each === image?.type);
+  if (image === undefined || type === undefined) {
     throw new InputError('picture', t().notAPicture);
   }
   const { width, height } = image;
   if (Math.max(width, height) > mostPixels) {
     throw new InputError('picture', t().tooManyPixels(width, height, mostPixels));
   }
-  return image;
+  return { width, height, type };
 }
 
 /** In an `img` element, an SVG file runs no script and loads nothing. */

@@ -28,9 +28,7 @@ test.each([
   ],
   [
     'an SVG',
-    withPicture(
-      `data:image/svg+xml;base64,${btoa('<?xml version="1.0"?>\n<!-- a -->\n<svg></svg>')}`,
-    ),
+    withPicture(`data:image/svg+xml;base64,${btoa('<?xml version="1.0"?>\n<svg></svg>')}`),
   ],
 ])('a slide with %s needs version 5 and opens unchanged', (_, fields) => {
   expect(write(fields)).toContain('playlist/5');

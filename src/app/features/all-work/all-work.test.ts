@@ -1,6 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { WORK_FILE_BYTES_MAX } from '#core/limits';
 import { readAs } from '#files/read-file';
+import { PICTURES } from '#files/testing/pictures';
 import { writeWork } from '#files/work-format';
 import { writePlaylist } from '#files/write-playlist';
 import { readPlaylist } from '#present/playlists/playlist-file';
@@ -37,6 +38,21 @@ async function extend(tab: Tab, runId: string, value: string): Promise<void> {
   const { run } = await tab.ask({ type: 'openRun', runId, frame: null });
   await tab.ask({ type: 'perform', command: produce(value), after: run.frames - 1 });
 }
+
+test('a stored photo leaves without its metadata, and its talk is still known', async () => {
+  const picture = { description: 'A rack', data: `data:image/jpeg;base64,${PICTURES.jpeg.tagged}` };
+  const slide = { slide: 'title', heading: 'Racks', text: '', note: '', picture } as const;
+  const browser = new Browser();
+  await browser.visit((_, work) => {
+    work.update(TALK, () => writePlaylist({ title: 'Old', items: [slide] }));
+    return Promise.resolve();
+  });
+  const { text } = await browser.save();
+  expect(text).toContain(PICTURES.jpeg.plain);
+  const before = await browser.stored();
+  await browser.open(text);
+  expect(await browser.stored()).toEqual(before);
+});
 
 test('a file that is cut short or changed anywhere changes nothing', async () => {
   const { text } = await withWork();

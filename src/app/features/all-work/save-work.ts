@@ -25,7 +25,10 @@ export async function workFile(
     if (isValid === true) entries.push(entryOf(key, text, work.read(historyKey(key))));
     else if (isValid === false) leftOut.push(kind?.label(1) ?? t().talks(1));
   }
-  const file = await worker.request({ type: 'saveWork', entries });
+  const written = entries.map((entry) =>
+    entry.key.startsWith(PLAYLIST_START) ? { ...entry, text: talks.written(entry.text) } : entry,
+  );
+  const file = await worker.request({ type: 'saveWork', entries: written });
   // The file must not depend on storage. Without the histories, a later merge only keeps more copies.
   void work.updateAll((texts) => {
     // The older text that is stored must not count as an edit of one that storage has failed to take.

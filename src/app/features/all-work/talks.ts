@@ -13,6 +13,12 @@ export class Talks {
     return this.playlistIn(text) !== null;
   }
 
+  /** A valid talk as a file has it. What is stored may still have the metadata of its pictures. */
+  written(text: string): string {
+    const playlist = this.playlistIn(text);
+    return playlist === null ? text : writePlaylist(playlist);
+  }
+
   /** For a merge, in which the steps follow their lessons to the ids that those have in this browser. */
   documents(renamed: (id: string) => string): Documents {
     return {
