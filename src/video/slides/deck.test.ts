@@ -69,7 +69,8 @@ async function expectSamePresses(items: readonly PlaylistItem[] | string): Promi
     const opening = position === 0 && !run?.tryIt ? run?.symptomAt : null;
     expect([slide.run?.runId, slide.shown.position]).toEqual([run?.runId, opening ?? position]);
     expect(slide.charted?.hidesResult ?? false).toBe(navigation.isGuessing);
-    if (slides[at - 2]?.charted === undefined) expect(slide.notes).toContain(navigation.note);
+    if (slides[at - 2]?.charted === undefined)
+      expect(slide.notes).toContain(navigation.note.replaceAll(/ ?⌨.*/g, ''));
     if (slide.positions.length === 0) continue;
     expect(slide.positions.at(-1)).toBe(position);
     expect(slide.positions).toEqual(slide.positions.toSorted((one, other) => one - other));
@@ -180,4 +181,17 @@ test('a deck with too many slides is rejected with advice', async () => {
   const { simulator } = await talk(LESSON);
   const items = Array.from({ length: DECK_SLIDES_MAX + 1 }, () => PAUSE);
   await expect(planned(simulator, talkOf(items), () => null)).rejects.toThrow('split the talk');
+});
+
+test('the notes of a ready-made talk name no key in a deck', async () => {
+  const { simulator } = await talk([PAUSE, step('start')]);
+  const notes = TALKS.flatMap(({ playlist }) => playlist.items.map(({ note }) => note));
+  const keys = /[Pp]ress ([0-9A-Z]\b|the winner)|\bW plays/;
+  const aboutKeys = [...new Set(notes)].filter((note) => keys.test(note));
+  expect(aboutKeys).not.toEqual([]);
+  const slides = talkOf(aboutKeys.map((note) => ({ ...PAUSE, note })));
+  for (const press of await planned(simulator, slides, ({ presses }) => presses)) {
+    expect(press.notes).not.toMatch(keys);
+    expect(press.notes).toMatch(/^[^⌨]+\.$/);
+  }
 });

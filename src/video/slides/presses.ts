@@ -38,12 +38,16 @@ export interface Planner {
   readonly signal: AbortSignal;
 }
 
+/** In a note, this sign begins the rest of a line that is about keys, which do nothing in a deck. */
+const ABOUT_KEYS = / ?⌨.*/g;
+
 /** No audience chooses at a decision, so all of its consequences play in turn. */
 export async function pressesOfTalk(playlist: Playlist, planner: Planner): Promise<Press[]> {
   const { catalogue } = planner.session;
   const presses: Press[] = [];
-  for (const [at, item] of playlist.items.entries()) {
+  for (const [at, given] of playlist.items.entries()) {
     planner.signal.throwIfAborted();
+    const item = { ...given, note: given.note.replaceAll(ABOUT_KEYS, '').trim() };
     if (isSlide(item)) {
       presses.push(slidePress(item, planner));
       continue;
