@@ -145,8 +145,13 @@ export class Presentation {
         this.move(this.navigation.begin.bind(this.navigation, opening));
     };
     this.context.discovery.forget();
-    if (latest === null) open();
-    else void this.link.adopt(latest).then(open);
+    if (latest === null) {
+      open();
+      return;
+    }
+    // While this window was loading, it followed the playhead that the other one saves. That move may still be under way.
+    void this.navigation.hold(() => this.context.session.settled());
+    void this.link.adopt(latest).then(open);
   };
 
   /** Also attach this to the audience view, because a slide can appear long after the press that led to it. */

@@ -407,3 +407,19 @@ test('a presenter window that opens while a talk starts does not start it again'
   await settled(presenter);
   expect(presenter.link.latest).toBeNull();
 });
+
+test('a window that joins ignores the playhead that the other one saved while it was loading', async () => {
+  const { context, presentation, slow, notice } = await room();
+  const [{ run, index }, state] = [context.session, presentation.state()];
+  if (run === null || state === null) throw new Error('no run');
+  for (const one of presentations.splice(0)) one.end();
+  slow.add('overview');
+  notice({ type: 'runChanged', run, frame: 1 });
+  await nextTask();
+  const saved = { id: state.presentationId, latest: { changedAt: 1, state }, opening: null };
+  const joining = new Presentation(context, createUiContext(), 'room', saved);
+  presentations.push(joining);
+  joining.begin();
+  await settled(joining);
+  expect([context.session.index, joining.link.latest?.changedAt]).toEqual([index, 1]);
+});

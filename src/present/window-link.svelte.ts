@@ -169,7 +169,7 @@ export class WindowLink {
     if (Date.now() - this.heardAt > GONE_MS) this.connected = false;
   };
 
-  /** Whether this window has left what it followed, as when its playback stops because a frame has not loaded. */
+  /** Whether this window has left what it followed, as when its run is loaded again during a movement. */
   private get hasStrayed(): boolean {
     const state = this.presentation.state();
     return state !== null && textOf(state) !== this.lastSent;
