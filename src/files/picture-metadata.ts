@@ -8,7 +8,7 @@ export const WITHOUT_METADATA = { jpeg, png, webp, gif, 'svg+xml': svg } as cons
 export type PictureType = keyof typeof WITHOUT_METADATA;
 
 /** A marker is 0xff and a byte that is neither stuffing, a restart nor padding. */
-const JPEG_MARKER = /\xff[\x01-\xcf\xd8-\xfe]/g;
+const JPEG_MARKER = /\xff[\xc0-\xcf\xd8-\xfe]/g;
 const EXIF_START = 'Exif\0\0';
 
 function jpeg(file: string): string {

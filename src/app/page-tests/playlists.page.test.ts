@@ -1,5 +1,6 @@
 import { screen } from '@testing-library/dom';
 import { expect, test, onTestFinished, vi } from 'vitest';
+import { defined } from '#core/testing/defined';
 import { readSubject } from '#files/single-file';
 import { sampled } from '#testing/sweep';
 import {
@@ -156,7 +157,7 @@ test('an HTML file has the notes only if they are ticked in this dialog', async 
     if (withNotes) await click(field(/^With my notes/));
     await click(button('Export'));
     await link('Save the HTML file');
-    const [, code = ''] = (await (made.mock.lastCall?.[0] as Blob).text()).split(/>|<\//);
+    const [, code = ''] = (await (defined(made.mock.lastCall)[0] as Blob).text()).split(/>|<\//);
     expect(JSON.stringify(await readSubject(code)).includes(NOTE)).toBe(withNotes);
     await click(button('Close'));
     await click(button('Discard it'));

@@ -114,7 +114,7 @@
 {/if}
 <p class="inline">
   <PresentPlaylist {id} {onpresent} {catalogue} {playlist} />
-  <span class="inline" role="group" aria-labelledby="copy-talk-link">
+  <span class="inline sharing" role="group" aria-labelledby="copy-talk-link">
     <button id="copy-talk-link" type="button" onclick={() => session.attempt(copyLink)}>
       {t().copyLink}
     </button>
@@ -183,6 +183,10 @@
 />
 
 <style>
+  /* The option belongs to the button before it, and not to the next one. */
+  .sharing:has(label) {
+    margin-inline-end: var(--space-4);
+  }
   /* The change that failed may be far down the list. */
   .error {
     position: sticky;

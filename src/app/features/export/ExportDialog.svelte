@@ -103,12 +103,12 @@
     --card-width: 130px;
     gap: var(--space-2);
   }
-  label {
+  .formats label {
     padding-block: var(--space-1);
     font-weight: 600;
     cursor: pointer;
   }
-  label:has(:checked) {
+  .formats label:has(:checked) {
     border-color: var(--accent);
     color: var(--accent);
   }
