@@ -24,14 +24,15 @@ export function outgoingLesson(lesson: Scenario): Scenario {
 }
 
 /** What a branch shows of its lesson, with which it shares `shared` commands. That is null if their configurations differ. */
-export function lessonOfBranch(lesson: Scenario, shared: CommandNumber | null): Scenario {
+export function lessonOfBranch(
+  lesson: Scenario,
+  { shared, showsConclusion }: { shared: CommandNumber | null; showsConclusion: boolean },
+): Scenario {
   const { conclusion } = lesson;
-  const from = conclusion?.challenge?.from;
-  const endsAt = from === undefined ? lesson.steps.length : commandNumberOfLabel(lesson)(from);
   const part = firstCommandsOf(lesson, shared ?? 0);
   if (shared === null)
     return { ...part, start: { label: 'start', text: '' }, opensAt: 'start', breaks: [] };
-  return { ...part, ...(conclusion && shared >= (endsAt ?? Infinity) && { conclusion }) };
+  return { ...part, ...(showsConclusion && conclusion && { conclusion }) };
 }
 
 /** The text that a link or an HTML file carries of a talk's file. Throws FileError. */

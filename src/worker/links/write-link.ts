@@ -9,6 +9,7 @@ import type { Scenario } from '#lessons/scenario';
 import { asUserLesson } from '#lessons/user-lesson';
 import type { RunSource } from '../storage/run';
 import { writeRunFile } from '../runs/run-file';
+import { conclusionOf } from '../scenarios/conclusion';
 import { sharedCommands } from '../scenarios/lesson';
 import { checksumOf } from './checksum';
 
@@ -31,11 +32,14 @@ export async function shareCodeOf(
     const text = portableText(outgoingLesson(lesson));
     return await writeShareCode({ ...position, text, lessonText: null });
   }
-  const shared = sameData(lesson?.config, track.config) ? sharedCommands(lesson, track) : null;
+  const branch = {
+    shared: sameData(lesson?.config, track.config) ? sharedCommands(lesson, track) : null,
+    showsConclusion: conclusionOf(lesson, track) !== null,
+  };
   return await writeShareCode({
     ...position,
     text: writeRunFile(unstoredRun(lesson === null ? run : { ...run, scenarioId: null })),
-    lessonText: lesson === null ? null : portableText(lessonOfBranch(lesson, shared)),
+    lessonText: lesson === null ? null : portableText(lessonOfBranch(lesson, branch)),
   });
 }
 
