@@ -140,11 +140,18 @@ export class Presentation {
   readonly begin = (): void => {
     const { latest, opening } = this.start;
     const open = (): void => {
-      if (opening !== null) this.move(this.navigation.begin.bind(this.navigation, opening));
+      // The presenter window starts with a copy of what the audience view had saved, which may be out of date.
+      if (opening !== null && this.role === 'room')
+        this.move(this.navigation.begin.bind(this.navigation, opening));
     };
     this.context.discovery.forget();
-    if (latest === null) open();
-    else void this.link.adopt(latest).then(open);
+    if (latest === null) {
+      open();
+      return;
+    }
+    // While this window was loading, it followed the playhead that the other one saves. That move may still be under way.
+    void this.navigation.hold(() => this.context.session.settled());
+    void this.link.adopt(latest).then(open);
   };
 
   /** Also attach this to the audience view, because a slide can appear long after the press that led to it. */

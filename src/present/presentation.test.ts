@@ -394,3 +394,32 @@ test.each([
     expect(presentation.seenSteps.map(({ choice }) => choice)).toEqual(choices);
   },
 );
+
+test('a presenter window that opens while a talk starts does not start it again', async () => {
+  vi.stubGlobal('location', { search: '?presenter=another' });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { context } = await room();
+  const item = { modelId: 'minikafka', scenarioId: lesson.id, beat: 'recover', note: '' };
+  const copied = newPresentation({ playlist: { title: '', items: [item] }, item: 0 });
+  const presenter = new Presentation(context, createUiContext(), 'presenter', copied);
+  presentations.push(presenter);
+  presenter.begin();
+  await settled(presenter);
+  expect(presenter.link.latest).toBeNull();
+});
+
+test('a window that joins ignores the playhead that the other one saved while it was loading', async () => {
+  const { context, presentation, slow, notice } = await room();
+  const [{ run, index }, state] = [context.session, presentation.state()];
+  if (run === null || state === null) throw new Error('no run');
+  for (const one of presentations.splice(0)) one.end();
+  slow.add('overview');
+  notice({ type: 'runChanged', run, frame: 1 });
+  await nextTask();
+  const saved = { id: state.presentationId, latest: { changedAt: 1, state }, opening: null };
+  const joining = new Presentation(context, createUiContext(), 'room', saved);
+  presentations.push(joining);
+  joining.begin();
+  await settled(joining);
+  expect([context.session.index, joining.link.latest?.changedAt]).toEqual([index, 1]);
+});
