@@ -69,6 +69,8 @@ export interface BrokerMeters {
   readonly expiredProduces: number;
   /** How many followers' fetches waited at this broker until their maximum wait expired (FF-8). */
   readonly expiredFollowerFetches: number;
+  /** The same for the fetches of simulated consumers (CC-3). */
+  readonly expiredConsumerFetches: number;
 }
 
 /** The metadata that a broker has applied, from which it responds to clients. */
@@ -187,6 +189,8 @@ export interface BrokerInternals {
   readonly followers: readonly FollowerView[];
   /** The followers' fetches that wait at this broker for something new to return, in the order of their arrival. */
   readonly parked: readonly ParkedFetchView[];
+  /** How many fetches of simulated consumers wait at this broker; absent if none does. */
+  readonly parkedConsumers?: number | undefined;
   readonly minInsyncReplicas: number;
   readonly applied: AppliedMetadata | null;
   readonly meters: BrokerMeters;

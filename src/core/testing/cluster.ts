@@ -32,6 +32,7 @@ export const NO_METERS: BrokerMeters = {
   failedIsrUpdates: 0,
   expiredProduces: 0,
   expiredFollowerFetches: 0,
+  expiredConsumerFetches: 0,
 };
 
 /** A batch of one record. */

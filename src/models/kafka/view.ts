@@ -108,6 +108,13 @@ interface KnownView {
 /** By partition, the view made last of each broker. Not a WeakMap by state: with keys that live for one frame it is slow to collect. */
 const brokerViews: Map<BrokerId, KnownView>[] = [];
 
+function parkedConsumersAt({ clients, scope }: KafkaState, brokerId: BrokerId): number | undefined {
+  let count = 0;
+  for (const { broker, partition } of clients?.parkedFetches ?? NONE)
+    if (broker === brokerId && partition === scope) count += 1;
+  return count === 0 ? undefined : count;
+}
+
 /** A broker, including the leader's view of it as a follower. Unchanged inputs return the same object. */
 function brokerView(
   state: KafkaState,
@@ -118,7 +125,13 @@ function brokerView(
   const replica = replicaState(state, broker.brokerId);
   const views = cacheInScope(state, brokerViews, Map);
   const known = views.get(broker.brokerId);
-  if (known?.broker === broker && known.replica === replica && known.remote === remote)
+  const parkedConsumers = parkedConsumersAt(state, broker.brokerId);
+  if (
+    known?.broker === broker &&
+    known.replica === replica &&
+    known.remote === remote &&
+    known.view.internals?.parkedConsumers === parkedConsumers
+  )
     return known.view;
   const { brokerId, image, process } = broker;
   const { disk, leading, fetcher, leader, leaderEpoch, partitionEpoch, highWatermark } = replica;
@@ -157,6 +170,7 @@ function brokerView(
       strictMinIsr: state.settings.behaviour.strictMinIsr,
       followers: leading === null ? NONE : mapped(leading.remotes, followerView),
       parked: leading === null ? NONE : mapped(leading.parked, parkedView),
+      parkedConsumers,
       minInsyncReplicas: replica.minInsyncReplicas,
       applied: appliedView(state, image),
       meters: broker.meters,

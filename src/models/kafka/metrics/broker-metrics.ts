@@ -91,12 +91,6 @@ const STILL: readonly BrokerMetric[] = [
   }),
   partition('name=LastStableOffsetLag', () => 0),
   log('name=LogStartOffset', (_, { logStartOffset = 0 }) => logStartOffset),
-  bean(
-    'kafka.server:type=DelayedFetchMetrics',
-    'name=ExpiresPerSec,fetcherType=consumer',
-    'meter',
-    () => 0,
-  ),
 ];
 
 const ISR: readonly BrokerMetric[] = [
@@ -137,6 +131,12 @@ const METERS: readonly BrokerMetric[] = [
     'meter',
     ({ meters }) => meters.expiredFollowerFetches,
   ),
+  bean(
+    'kafka.server:type=DelayedFetchMetrics',
+    'name=ExpiresPerSec,fetcherType=consumer',
+    'meter',
+    ({ meters }) => meters.expiredConsumerFetches,
+  ),
 ];
 
 const FETCHER: readonly BrokerMetric[] = [
@@ -175,6 +175,9 @@ const purgatory = (operation: string, read: Read): BrokerMetric =>
     ),
   );
 
+const parkedFetches = ({ parked, parkedConsumers = 0 }: BrokerInternals): number =>
+  parked.length + parkedConsumers;
+
 /** Every facet: another process, role, replica or set of online directories. */
 const ALL = 0b1111_1111;
 
@@ -198,7 +201,7 @@ export function brokerDiffers(before: BrokerView<LogEnd>, after: BrokerView<LogE
     (was.producerIds === now.producerIds ? 0 : 4) |
     (was.fetchLag === now.fetchLag && was.fetchFailed === now.fetchFailed ? 0 : 8) |
     (was.waiting === now.waiting ? 0 : 16) |
-    (was.parked.length === now.parked.length ? 0 : 32) |
+    (parkedFetches(was) === parkedFetches(now) ? 0 : 32) |
     (before.log.endOffset === after.log.endOffset ? 0 : 64) |
     (before.highWatermark === after.highWatermark ? 0 : 128)
   );
@@ -211,7 +214,7 @@ export const KAFKA_BROKER_METRICS = facetsOf(
   [manager('name=ProducerIdCount', 'gauge', ({ producerIds }) => producerIds)],
   FETCHER,
   [purgatory('Produce', ({ waiting }) => waiting)],
-  [purgatory('Fetch', ({ parked }) => parked.length)],
+  [purgatory('Fetch', parkedFetches)],
   [
     log('name=LogEndOffset', (_, { log: { endOffset } }) => endOffset),
     brokerNumber('LEO', ({ log: { endOffset } }) => endOffset),

@@ -259,6 +259,7 @@ export const NO_BROKER_METERS: BrokerMeters = {
   failedIsrUpdates: 0,
   expiredProduces: 0,
   expiredFollowerFetches: 0,
+  expiredConsumerFetches: 0,
 };
 
 /** The controller's meters when it starts. */

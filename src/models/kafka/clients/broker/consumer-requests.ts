@@ -43,7 +43,9 @@ function tryComplete(sim: Sim, parked: ParkedConsumerFetch, alarm: Alarm): void 
   if (response !== null && !hasNews(response) && !alarm.isDue(deadlineMs)) return;
   const parkedFetches = clientsOf(sim).parkedFetches.filter((other) => other !== parked);
   updateClients(sim, { parkedFetches });
-  if (response !== null) respond(sim, content, response);
+  if (response === null) return;
+  if (!hasNews(response)) sim.mark(parked.broker, 'expiredConsumerFetches');
+  respond(sim, content, response);
 }
 
 function hasNews({ answer }: ClientResponseContent): boolean {
