@@ -26,6 +26,7 @@ import {
 import type * as Investigate from './investigate';
 import { lastVisit } from './learn/last-visit';
 import type { OfPartition, SimulatorRequests } from './protocol';
+import { lastSandboxId } from './runs/last-sandbox';
 import { advanceLive, skipAheadResponse, trimLive, trimUnstored } from './runs/live-play';
 import { scriptOf, type Script } from './frames/subject/script';
 import { sharedCommands } from './scenarios/lesson';
@@ -73,6 +74,10 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   prefetch: investigating(() => () => Promise.resolve(DONE)),
   lastVisit: queued(
     async (context) => ({ type: 'lastVisit', visit: await lastVisit(context) }) as const,
+  ),
+  lastSandbox: queued(
+    async ({ repository }, wanted) =>
+      ({ type: 'lastSandbox', runId: await lastSandboxId(repository, wanted) }) as const,
   ),
   orderRun: lazy(async () => (await home()).orderRun),
   story: lazy(async () => (await essay()).story),

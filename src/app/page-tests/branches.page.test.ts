@@ -119,7 +119,8 @@ test('restarting the cluster is a command, and the page says how it differs from
 });
 
 test('exercise 1: near and timely is not enough', async () => {
-  await open(EXPERIMENT);
+  await open('#/library');
+  await startExercise(1);
   await tab('Config');
   await fill(field('maximum offset lag', 'config'), '1');
   await fill(field('min.insync.replicas', 'config'), '1');
@@ -132,7 +133,8 @@ test('exercise 1: near and timely is not enough', async () => {
 });
 
 test('exercise 2: with min.insync.replicas 1 the second append gets an offset', async () => {
-  await open(EXPERIMENT);
+  await open('#/library');
+  await startExercise(2);
   await tab('Config');
   await fill(field('min.insync.replicas', 'config'), '1');
   await click(button(START, 'config'));
@@ -163,13 +165,14 @@ test('exercise 3 opens its scenario from any run, and says when it is solved @fu
   await expectText('message', 'You solved exercise 3.');
   await tab('Events');
   await expectText('events', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND');
-  // Its task stays in view, over a reload too, until it is put aside. Other scenarios are not disturbed.
+  // Its task stays in view, over a reload too, and belongs to this run. Other scenarios are not disturbed.
   await expectText('task', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND');
   await reload();
   await expectText('task', '✓ Solved');
+  const { hash } = location;
   await open('#/minikafka/captured-set');
   await expectAbsent('task');
-  await open(`${EXPERIMENT}/10`);
+  await open(hash);
   await click(button('Done', 'task'));
   await expectAbsent('task');
   await expectText(openLearn(), '1 of 3 solved');
@@ -178,6 +181,7 @@ test('exercise 3 opens its scenario from any run, and says when it is solved @fu
 test('an exercise’s task takes the caption’s place until it is left', async () => {
   await open('#/library');
   await startExercise(1);
+  await reload();
   await press('End');
   expect(await find('caption')).toContainElement(await find('task'));
   await click(button('Hint and answer', 'task'));
@@ -193,8 +197,6 @@ test('a MiniKafka exercise that was never left stays off the Kafka sandbox', asy
   await load('#/sandbox');
   await expectText('title', 'Sandbox');
   await expectAbsent('task');
-  await open(EXPERIMENT);
-  await expectText('task', 'min.insync.replicas=1');
 });
 
 test('a run is saved as a file and opened again; a damaged file names the field', async () => {

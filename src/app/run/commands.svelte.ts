@@ -41,6 +41,8 @@ export class Commands {
   insert = $state.raw<((command: Command) => Promise<void>) | null>(null);
   /** While a challenge is open, the clock waits until the learner runs it. */
   isInChallenge = $state(false);
+  /** The open exercise, to which a branch or a run with changed settings belongs. */
+  exerciseId: string | undefined;
   /** How many calls of `runUntilSettled` are queued or running. */
   private unsettled = $state(0);
   private queued = $state(0);
@@ -197,6 +199,7 @@ export class Commands {
       const done = await this.session.perform(this.aimed(command), onshown, {
         waitMs: waitedMs,
         isAttempt: this.isInChallenge,
+        exerciseId: this.exerciseId,
         ...(trimAt && { trimAt }),
       });
       if (done || trimAt === undefined) return;
@@ -225,7 +228,8 @@ export class Commands {
     const modelId = this.session.run?.modelId;
     if (modelId === undefined) return;
     void this.announceSolved(async () => {
-      if (!(await this.session.create(modelId, config, { scenarioId, title }))) return;
+      const { exerciseId } = this;
+      if (!(await this.session.create(modelId, config, { scenarioId, title, exerciseId }))) return;
       // Show the frame that solves the exercise before announcing it.
       const solved = this.session.run?.exercises[0];
       if (solved !== undefined) await this.session.seek(solved.frame);

@@ -14,9 +14,13 @@ export class RunActions {
   ) {}
 
   /** Opens a scenario at its first frame (0), at the step with a label, or with null at its `opensAt` step. */
-  readonly openScenario = (scenarioId: string, at: 0 | string | null = 0): void => {
+  readonly openScenario = (
+    scenarioId: string,
+    at: 0 | string | null = 0,
+    onshown = (): void => undefined,
+  ): void => {
     this.leave();
-    void this.session.open({ type: 'openScenario', scenarioId, at });
+    void this.session.open({ type: 'openScenario', scenarioId, at }, { onshown });
   };
 
   /** Opens a run that the user chose, even one that exceeds a limit. */

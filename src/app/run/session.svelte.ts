@@ -9,7 +9,9 @@ import type {
   Failure,
   FrameData,
   LiveMoment,
+  NewRunOptions,
   Opened,
+  OpenTask,
   Overview,
   RequestType,
   ResponseTo,
@@ -44,6 +46,10 @@ export class Session {
 
   /** Called when another frame or another run is on screen. */
   onframe: (() => void) | null = null;
+  /** Called when `open` has replaced a run, before its `onshown`. */
+  onopened: (() => void) | null = null;
+  /** Called when a command of the user's is on screen. */
+  onperformed: (() => void) | null = null;
 
   private readonly requests: RequestState;
   private readonly shown: ShownRun;
@@ -208,6 +214,7 @@ export class Session {
         keepFailure,
         isContinuation: request.type === 'branch',
       });
+      if (seen !== null) this.onopened?.();
       onshown?.();
     });
     // A Try it or a draft adds nothing to the catalogue, so a drag through them must not wait for its refresh.
@@ -238,7 +245,7 @@ export class Session {
   async perform(
     command: Command,
     onshown?: () => void,
-    how: { waitMs?: Ms; isAttempt?: boolean; trimAt?: LiveMoment } = {},
+    how: OpenTask & { waitMs?: Ms; trimAt?: LiveMoment } = {},
   ): Promise<boolean> {
     const done = await this.change(async () => {
       const opened = await this.request({ type: 'perform', command, after: this.index, ...how });
@@ -249,6 +256,7 @@ export class Session {
         { ...opened, frame: Math.min(firstNew, frame) },
         { isContinuation: true, onshown },
       );
+      this.onperformed?.();
     });
     if (done) await this.refreshCatalogue();
     return done;
@@ -263,7 +271,7 @@ export class Session {
   async create(
     modelId: string,
     config: ClusterConfig,
-    of: { scenarioId: string | null; title: string; copyAt?: number; ephemeral?: boolean },
+    of: Omit<NewRunOptions, 'modelId' | 'config' | 'runId'>,
   ): Promise<boolean> {
     return await this.open({ type: 'createRun', modelId, config, ...of });
   }

@@ -2,7 +2,6 @@
   import { untrack } from 'svelte';
   import DropAndPaste from '../features/open-files/DropAndPaste.svelte';
   import { openFiles } from '../features/open-files/open';
-  import { isContinued, rememberSandbox } from '../features/sandbox/last-sandbox';
   import type { PlaylistPosition } from '#lessons/playlist';
   import { markHistoryEntry, wasPresenting } from '#present/mode.svelte.ts';
   import { isOwnLessonId } from '#lessons/user-lesson';
@@ -87,7 +86,7 @@
   const hasGoals = $derived(
     session.run?.isOwn === true &&
       session.run.scenarioId === null &&
-      exercise.taskIn(session) === null,
+      session.run.exerciseId === null,
   );
   const isMainLayoutLoaded = $derived(
     prefetched.every(({ settled }) => settled) &&
@@ -127,12 +126,8 @@
     const isWork = (isOwn && !isEphemeral) || isOwnLessonId(scenarioId ?? '');
     if (isWork && !presentation.active) requestPersistentStorage();
   });
-  const continuedId = $derived(
-    session.run !== null && isContinued(session.run) && session.run.runId,
-  );
   $effect(() => {
-    const run = untrack(() => session.run);
-    if (continuedId !== false && run !== null) rememberSandbox(run);
+    app.run.commands.exerciseId = exercise.task?.id;
   });
   // The presenter's window has its own worker, which can only open a stored run.
   const mustKeepRun = $derived(
@@ -156,11 +151,12 @@
   $effect(() => {
     const { hash } = router;
     const { run, index, moment } = session;
+    const counts = !player.dragging && !savedWork.isLoading;
     // A goal is met only when playback has arrived at its frame.
     dependOn(session.restsAt);
     untrack(() => {
       if (moment !== null && router.content === null) {
-        progress.saw(run, index);
+        if (counts) progress.saw(run, index);
         progress.sawGoals(run, session.position);
       }
       if (hash !== null) addressBar.write(hash, { hasSlider: Boolean(run?.tryIt) });

@@ -118,8 +118,9 @@
     onbegin={() => {
       const { id, scenarioId } = exercise;
       dialogs.close();
-      activeExercise.start(id);
-      runs.openScenario(scenarioId, null);
+      runs.openScenario(scenarioId, null, () => {
+        activeExercise.start(id);
+      });
     }}
     onshow={runs.openRun}
     onclose={dialogs.close}

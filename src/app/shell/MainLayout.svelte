@@ -70,7 +70,7 @@
   let width = $state(704);
   let height = $state(390);
 
-  const task = $derived(exercise.taskIn(session));
+  const task = $derived(exercise.task);
   // These properties stay the same for as long as the component lives.
   // svelte-ignore state_referenced_locally
   const ending = new LessonEnding(context, exercise, (exerciseId) => {
@@ -214,7 +214,8 @@
         exercise={task}
         {context}
         onstop={() => {
-          if (task.solvedBy !== null) location.hash = '#/chapter';
+          // The learner's own run stays with its exercise.
+          if (task.solvedBy !== null || run.isOwn) location.hash = '#/chapter';
           exercise.stop();
         }}
       />

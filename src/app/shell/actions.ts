@@ -33,7 +33,8 @@ export async function openSandbox(
 ): Promise<void> {
   const { session, player, commands, runs } = context;
   const { run, departures } = session;
-  const isOpen = run !== null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0);
+  const isOpen =
+    run?.exerciseId === null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0);
   const runId = isOpen ? run.runId : await lastSandboxId(session, isCluster);
   if (isLeft() || departures !== session.departures) return;
   const isTakenOver = runId !== undefined && (await runs.takeOver(runId));

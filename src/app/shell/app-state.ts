@@ -40,6 +40,6 @@ export function createAppState(simulator: Simulator, reducedMotion: () => boolea
     router,
     tour: new TourState(),
     progress: new LessonProgress(),
-    exercise: new ActiveExercise(),
+    exercise: new ActiveExercise(run.session),
   };
 }

@@ -46,6 +46,7 @@ import type {
   FramesParams,
   LiveMoment,
   NewRunOptions,
+  OpenTask,
   Opened,
   Overview,
   Preview,
@@ -100,6 +101,12 @@ export type TextFile = Tagged<'file', { name: string; text: string }>;
 export interface SimulatorRequests {
   /** Sets the language of all later responses. */
   language: Call<{ language: Language }, Done>;
+
+  /** The run that Sandbox continues, or the last one with several partitions. `otherwise` is the id to try if none is stored. */
+  lastSandbox: Call<
+    { isCluster: boolean; otherwise: string | null },
+    Tagged<'lastSandbox', { runId: string | undefined }>
+  >;
 
   /** Lists the scenarios, exercises and stored runs. A scenario that fails to load is left out. */
   catalogue: Call<unknown, Tagged<'catalogue', { catalogue: Catalogue }>>;
@@ -186,10 +193,7 @@ export interface SimulatorRequests {
    * Runs a command. In the middle of a run, or on a scenario's own run, the command starts a branch, whose clock first runs for
    * `waitMs`. With `trimAt`, live play is first trimmed to that moment, and the command is given there instead of at `after`.
    */
-  perform: Call<
-    OfRun & CommandAt & { waitMs?: Ms; isAttempt?: boolean; trimAt?: LiveMoment },
-    Opened
-  >;
+  perform: Call<OfRun & CommandAt & OpenTask & { waitMs?: Ms; trimAt?: LiveMoment }, Opened>;
 
   /** Starts a branch after frame `after`, without a command. With `copiesIfUndone`, a sandbox that has been undone continues in a copy. */
   branch: Call<OfRun & { after: FrameIndex; copiesIfUndone?: boolean }, Opened>;

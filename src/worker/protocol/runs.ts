@@ -58,6 +58,15 @@ export interface NewRunOptions {
   readonly runId?: string;
   /** If set, the run is not stored until the user gives a command or starts a branch. */
   readonly ephemeral?: boolean;
+  /** The exercise that the run is made for. A copy is made for what its original was. */
+  readonly exerciseId?: string | undefined;
+}
+
+/** The task that the page shows while the user gives a command. A branch that the command starts belongs to that task. */
+export interface OpenTask {
+  /** Whether it is the challenge of the run's lesson. */
+  readonly isAttempt?: boolean;
+  readonly exerciseId?: string | undefined;
 }
 
 /** The state of an open run at one moment. */
@@ -242,6 +251,10 @@ export interface RunInfo {
   } | null;
   /** This run and all runs that share an ancestor with it, such as a scenario's run and its branches, oldest first. */
   readonly family: readonly RunBranch[];
+  /** If the run was made for its lesson's challenge, an id that all branches of that attempt share. */
+  readonly attemptId: string | null;
+  /** The exercise that the run was made for. It solves no other. */
+  readonly exerciseId: string | null;
   readonly exercises: readonly { readonly exerciseId: string; readonly frame: FrameIndex }[];
   readonly role: 'writer' | 'reader';
   /** The names of the commands that undo and redo would affect; null if there is none. */

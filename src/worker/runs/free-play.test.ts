@@ -104,10 +104,19 @@ describe('free play', () => {
     expect(run.commandCount).toBe(5);
   });
 
-  test('an exercise is solved by a run of one’s own, and stays solved', async () => {
+  test('an exercise is solved by a run that was made for it, and stays solved', async () => {
     const tab = openTab();
     await tab.ask({ type: 'openLast' });
     await tab.ask({ type: 'perform', command: produceAll, after: 7 });
+    const unasked = await tab.ask({ type: 'perform', command: fetchRound, after: 9 });
+    expect(unasked.run.exercises).toEqual([]);
+    await tab.ask({ type: 'openFirst' });
+    await tab.ask({
+      type: 'perform',
+      command: produceAll,
+      after: 7,
+      exerciseId: 'acknowledge-all',
+    });
     const { run } = await tab.ask({ type: 'perform', command: fetchRound, after: 9 });
     const frame = run.exercises[0]?.frame ?? -1;
     expect(run.exercises).toEqual([{ exerciseId: 'acknowledge-all', frame }]);

@@ -1,3 +1,4 @@
+import type { Command } from '#core/command';
 import type { EventType } from '#core/event';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
@@ -20,14 +21,15 @@ const LONG_TEXT = 500_000;
 export async function importedRun(
   scenarios: Scenarios,
   source: Source,
-  named: (run: NewRun) => Run,
+  named: (run: NewRun, commands: readonly Command[]) => Run,
 ): Promise<CreatedRun> {
   // Reading a file cannot pause, so the progress is reported beforehand.
   if (source.text.length > LONG_TEXT) await pause({ activity: worker().readingFile, share: null });
   try {
     const { commands, ...head } = readAs('run', source);
     const scenarioId = (await scenarios.find(head.scenarioId))?.id ?? null;
-    return await replayNew(scenarios, named({ ...head, scenarioId, forkedFrom: null }), commands);
+    const run = named({ ...head, scenarioId, forkedFrom: null }, commands);
+    return await replayNew(scenarios, run, commands);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const problem = locate(error, source.text);

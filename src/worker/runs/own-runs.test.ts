@@ -23,7 +23,12 @@ describe('runs of one’s own', () => {
   test('the same experiment with another minimum lists its commands, and has none of the author’s steps', async () => {
     const tab = openTab();
     const config = { ...PAIR, minInsyncReplicas: 1 };
-    const { run } = await tab.ask({ ...create, config, scenarioId: 'lesson' });
+    const { run } = await tab.ask({
+      ...create,
+      config,
+      scenarioId: 'lesson',
+      exerciseId: 'acknowledge-all',
+    });
     expect(run.commandCount).toBe(4);
     // “refuse” would be wrong: with a minimum of 1 the request is accepted.
     const labels = ['produce', 'refreshIsr', 'produce', 'fetchFollowers'];
@@ -127,29 +132,24 @@ describe('run files', () => {
     ]);
   });
 
-  test('the file of a lesson solves no exercise, nor do the lesson’s steps in a longer one', async () => {
-    const tab = openTab();
-    const solved = async () =>
-      (await tab.ask({ type: 'catalogue' })).catalogue.exercises[0]?.solvedBy;
-    const produce = { type: 'produce', acks: '1', values: ['one'] } as const;
+  test('neither a lesson’s own commands nor a file solve an exercise', async () => {
     // The lesson itself with its own solution: a third request is acknowledged by all.
     const answered: Scenario = {
       ...lesson,
       steps: [...lesson.steps, { command: produceAll }, { command: fetchRound }],
     };
-    const other = openTab({ scenarios: [answered] });
-    await other.ask({ type: 'openLast' });
-    const { text } = await other.ask({ type: 'exportRun' });
-    const { run } = await other.ask({ type: 'importRun', text });
+    const tab = openTab({ scenarios: [answered] });
+    const { run } = await tab.ask({
+      type: 'createRun',
+      title: 'Mine',
+      modelId: 'minikafka',
+      config: lesson.config,
+      scenarioId: lesson.id,
+      exerciseId: 'acknowledge-all',
+    });
     expect(run.exercises).toEqual([]);
-    const longer = await other.ask({ type: 'perform', command: produce, after: run.frames - 1 });
-    const more = await other.ask({ type: 'exportRun', runId: longer.run.runId });
-    expect((await other.ask({ type: 'importRun', text: more.text })).run.exercises).toEqual([]);
-    // What was given after the lesson’s steps may solve one.
-    await tab.ask({ type: 'openLast' });
-    expect(await solved()).toBeNull();
-    await tab.ask({ type: 'importRun', text });
-    expect(await solved()).not.toBeNull();
+    const { text } = await tab.ask({ type: 'exportRun' });
+    expect((await openTab().ask({ type: 'importRun', text })).run.exercises).toEqual([]);
   });
 
   test('a malformed file is refused with the place and the reason', async () => {

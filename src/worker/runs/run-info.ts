@@ -14,6 +14,7 @@ import { conclusionOf } from '../scenarios/conclusion';
 import { invitationsOf } from '../scenarios/invitations';
 import { scenarioCommandCount, lessonOf } from '../scenarios/lesson';
 import type { RunRepository } from './run-repository';
+import { attemptIdOf, exerciseIdOf, lastReceivedFrame } from './run-purpose';
 import t from '#texts/worker';
 import { faultBarsOf } from '../vary/bars';
 import { liveInfo } from './live-play';
@@ -37,6 +38,10 @@ export function runInfo(
   const taught = narration === undefined ? scenario : null;
   const lesson = lessonOf(taught, track, around.grade);
   const isStored = writer !== null || (active.role === 'reader' && trouble === null);
+  const { runId: madeAs } = draftOf ?? run;
+  const exerciseId = exerciseIdOf(madeAs);
+  const hasGoals =
+    run.kind === 'own' && run.scenarioId === null && exerciseId === null && narration === undefined;
   return {
     runId: run.runId,
     title: around.repository.titleOf(run),
@@ -66,7 +71,7 @@ export function runInfo(
       return { ...question, leadUp: way.from < way.to ? captionOfEvents(track, way).text : null };
     }),
     invitations: run.kind === 'own' || taught === null ? [] : invitationsOf(taught, track),
-    goals: run.kind === 'own' && run.scenarioId === null ? metGoalsOf(track.story) : {},
+    goals: hasGoals ? metGoalsOf(track.story, lastReceivedFrame(madeAs, track)) : {},
     conclusion: conclusionOf(taught, track),
     otherSettings: otherSettingsOf(track),
     tryIt: null,
@@ -86,9 +91,11 @@ export function runInfo(
     forkedFrom: run.forkedFrom,
     origin: originOf(run, around.repository),
     family: narration === undefined ? around.repository.family(draftOf ?? run) : [],
+    attemptId: attemptIdOf(madeAs),
+    exerciseId,
     exercises: [...solved]
       .filter(([, frame]) => frame < track.frameCount)
-      .map(([exerciseId, frame]) => ({ exerciseId, frame })),
+      .map(([id, frame]) => ({ exerciseId: id, frame })),
     role: active.role,
     ...ends(active, scenarioCommandCount(scenario, track), around.repository),
     storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },

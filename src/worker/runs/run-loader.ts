@@ -3,13 +3,14 @@ import { readTryPosition, type TryPosition } from '#input/try-position';
 import { tryItNamed } from '#lessons/try-it/try-it';
 import { readWhatIfId, whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
 import { isLive, type Command } from '#core/command';
-import type { FrameIndex, CommandNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber, Ms } from '#core/ids';
 import { forkAt } from '#engine/fork';
 import { endsFrom } from '#engine/runs-clock';
 import type { TrackHandle } from '#engine/track-handle';
 import { scenarioCommandCount } from '../scenarios/lesson';
 import { newRun } from './load-run';
-import { ATTEMPT_PREFIX, type RunRepository } from './run-repository';
+import type { RunRepository } from './run-repository';
+import { inheritedPrefix, receivedPrefix, taskPrefix } from './run-purpose';
 import type { Source } from '#files/read-file';
 import { checkCommand } from '../validation/check-input';
 import { createdRun, type CreatedRun, type NewRun } from './create-run';
@@ -22,7 +23,7 @@ import {
   type OpenRun,
   type ActiveRun,
 } from './open-run';
-import type { NewRunOptions, StorageTrouble } from '../protocol';
+import type { NewRunOptions, OpenTask, StorageTrouble } from '../protocol';
 import { runCommand } from './run-commands';
 import rejections from '#texts/rejections';
 import { checkFrame } from '../validation/check-frame';
@@ -160,10 +161,12 @@ export class RunLoader {
   /** Creates a user's run: an empty one, or existing commands with another configuration. */
   async createRun(options: NewRunOptions): Promise<ActiveRun> {
     const open = options.copyAt === undefined ? null : this.runs.get(options.runId ?? '').open;
+    const prefix =
+      open === null ? taskPrefix(options) : inheritedPrefix(open.run.runId, open.track.commands);
     const { run, track, from, playhead } = await createdRun(
       { scenarios: this.scenarios, open },
       options,
-      (run) => this.named(run),
+      (run) => this.named(run, prefix),
     );
     return await this.runs.add(run, track, {
       playhead,
@@ -174,7 +177,11 @@ export class RunLoader {
 
   async importRun(source: Source): Promise<ActiveRun> {
     const { importedRun } = await loaded(import('./import-run'));
-    return await this.add(await importedRun(this.scenarios, source, (run) => this.named(run)));
+    return await this.add(
+      await importedRun(this.scenarios, source, (run, commands) =>
+        this.named(run, receivedPrefix(commands)),
+      ),
+    );
   }
 
   /** Starts a branch at the first possible point after frame `after`, and runs commands in it. */
@@ -182,12 +189,13 @@ export class RunLoader {
     parent: ActiveRun,
     after: FrameIndex,
     commands: readonly Command[] = [],
-    { isAttempt = false, copiesIfUndone = false } = {},
+    { copiesIfUndone = false, ...task }: OpenTask & { copiesIfUndone?: boolean } = {},
   ): Promise<ActiveRun> {
     const { track } = parent.open;
     const fork = forkAt(track, checkFrame(track, after, 'after'));
     const branch = fork.track.upTo(fork.commandNumber);
     const from = branch.frameCount;
+    const prefix = inheritedPrefix(parent.open.run.runId, branch.commands, task);
     for (const command of commands) await runCommand(branch, command);
     await this.runs.keep(parent);
     const { run } = parent.open;
@@ -196,8 +204,8 @@ export class RunLoader {
     const isCopy =
       copiesIfUndone && isSandbox && undoneCount(parent.open) > 0 && after >= endsFrom(track);
     const next = isCopy
-      ? this.named(run)
-      : this.branchOf(run, fork.commandNumber, fork.frame, isAttempt);
+      ? this.named(run, prefix)
+      : this.branchOf(run, fork.commandNumber, fork.frame, prefix);
     return await this.runs.add(next, branch, { playhead: branch.frameCount - 1, from });
   }
 
@@ -209,7 +217,8 @@ export class RunLoader {
   ): Promise<ActiveRun> {
     await this.runs.keep(parent);
     const frame = track.lastFrameOf(commandNumber);
-    const run = this.branchOf(parent.open.run, commandNumber, frame);
+    const prefix = inheritedPrefix(parent.open.run.runId, track.commands);
+    const run = this.branchOf(parent.open.run, commandNumber, frame, prefix);
     const edited = await this.runs.add(run, track, { playhead, from: frame + 1, isEdit: true });
     this.repository.edits.noteEdit(parent.open, edited.open);
     return edited;
@@ -220,7 +229,7 @@ export class RunLoader {
     active: ActiveRun,
     input: Command,
     after: FrameIndex,
-    { waitMs = 0, isAttempt = false } = {},
+    { waitMs = 0, ...task }: OpenTask & { waitMs?: Ms } = {},
   ): Promise<ActiveRun> {
     const { open, role } = active;
     const { run, track } = open;
@@ -238,7 +247,7 @@ export class RunLoader {
     }
     const wait = waitMs > 0 ? [checkCommand({ type: 'advanceClock', ms: waitMs }, 'waitMs')] : [];
     return await this.branch(active, after, [...wait, command], {
-      isAttempt,
+      ...task,
       copiesIfUndone: true,
     });
   }
@@ -331,15 +340,16 @@ export class RunLoader {
     parent: Run,
     commandNumber: CommandNumber,
     frame: FrameIndex,
-    isAttempt = false,
+    prefix: string,
   ): Run {
     const { runId, scenarioId, modelId, config } = parent;
+    const isAttempt = prefix.startsWith(taskPrefix({ isAttempt: true }));
     const title = isAttempt
       ? this.repository.titleOf({ ...parent, kind: 'scenario' })
       : this.repository.branchTitle(parent);
     return this.named(
       { title, scenarioId, modelId, config, forkedFrom: { runId, step: commandNumber, frame } },
-      isAttempt ? ATTEMPT_PREFIX : undefined,
+      prefix,
     );
   }
 

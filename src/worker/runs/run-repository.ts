@@ -4,6 +4,7 @@ import { freeTitle } from '#files/title';
 import type { KeyValue } from '../storage/key-value';
 import { EditHistory } from './edit-history';
 import type { OpenRun } from './open-run';
+import { attemptIdOf } from './run-purpose';
 import type { RunBranch, RunSummary, StorageTrouble } from '../protocol';
 import t from '#texts/worker';
 import { rootOf, type Run } from '../storage/run';
@@ -14,9 +15,6 @@ import { browserTrouble } from '../storage/store-problem';
 import { headOf, type Head } from '../storage/stored-format';
 import { number } from '#i18n/format';
 
-/** The id of an attempt at a challenge starts with this. Nothing else distinguishes a stored attempt from other runs. */
-export const ATTEMPT_PREFIX = 'run-attempt-';
-
 /** The list of known runs: those stored in this browser, and those that continue in this tab's memory. */
 export class RunRepository {
   /** The store of runs; null if the browser denies storage, and `trouble` then says why. */
@@ -26,6 +24,8 @@ export class RunRepository {
   readonly memory = new Map<string, OpenRun>();
   /** The run and frame that solved each exercise, by the exercise's id. */
   readonly solutions = new Map<string, Solution>();
+  /** The ids of the sandboxes to continue that could not be stored, by their keys. */
+  readonly unstoredSandboxes = new Map<string, string>();
   readonly edits = new EditHistory((runId) => this.has(runId));
   private stored = new Map<string, ListedRun>();
   private readonly scenarios: Scenarios;
@@ -100,7 +100,7 @@ export class RunRepository {
             ? null
             : { runId: head.forkedFrom.runId, step: head.forkedFrom.step },
         commandCount: head.steps,
-        ...(head.runId.startsWith(ATTEMPT_PREFIX) && { isAttempt: true }),
+        ...(attemptIdOf(head.runId) !== null && { isAttempt: true }),
         problem:
           this.memory.get(head.runId)?.trouble?.sentence ??
           (head.frames > RUN_FRAMES_MAX ? t().largerThanLimit(number(RUN_FRAMES_MAX)) : null),

@@ -2,6 +2,8 @@ import type { Exercise } from '#lessons/exercise';
 import type { FrameIndex, CommandNumber } from '#core/ids';
 import { solvedFrames } from '../scenarios/exercises';
 import type { RunRepository } from './run-repository';
+import { sandboxKeysOf } from './last-sandbox';
+import { exerciseIdOf } from './run-purpose';
 import type { OpenRun, ActiveRun } from './open-run';
 import type { StorageTrouble } from '../protocol';
 import { anyTrouble } from '../storage/store-problem';
@@ -14,11 +16,14 @@ export type Puts = readonly (readonly [key: string, text: string])[];
 export async function saveRun(
   repository: RunRepository,
   { open, role }: ActiveRun,
-  puts: Puts,
+  given: Puts,
 ): Promise<void> {
   if (open.isEphemeral) return;
   const { writer, run, fullTrack, playhead } = open;
-  const { store } = repository;
+  const { store, unstoredSandboxes } = repository;
+  const sandboxKeys = sandboxKeysOf(open);
+  const puts = [...given, ...sandboxKeys.flatMap((key) => sessionPut(run.runId, key))];
+  for (const key of sandboxKeys) unstoredSandboxes.set(key, run.runId);
   if (writer === null) {
     if (role === 'writer') repository.memory.set(run.runId, open);
     if (puts.length > 0) {
@@ -33,6 +38,7 @@ export async function saveRun(
     return;
   }
   open.trouble = null;
+  for (const key of sandboxKeys) unstoredSandboxes.delete(key);
   repository.memory.delete(run.runId);
   repository.note(run, open);
 }
@@ -49,14 +55,14 @@ export function fallBackToMemory(
   repository.memory.set(open.run.runId, open);
 }
 
-/** The stored value that records which run was open last. */
-export function sessionPut(runId: string): Puts {
-  return [[SESSION_KEY, JSON.stringify({ runId })]];
+/** The stored value that records which run was open last, or with another key, which sandbox. */
+export function sessionPut(runId: string, key = SESSION_KEY): Puts {
+  return [[key, JSON.stringify({ runId })]];
 }
 
 /**
- * Records the exercises that a run solves at or after frame `from`, and returns the values to store. Only a user's run can
- * solve an exercise.
+ * Records that a run solves the exercise that it was made for, if it does so at or after frame `from`. Returns the values
+ * to store.
  */
 export function recordSolutions(
   repository: RunRepository,
@@ -64,9 +70,8 @@ export function recordSolutions(
   open: OpenRun,
   from: FrameIndex,
 ): Puts {
-  if (open.run.kind !== 'own') return [];
   const { runId } = open.run;
-  const left = exercises.filter(({ id }) => !open.solved.has(id));
+  const left = exercises.filter(({ id }) => id === exerciseIdOf(runId) && !open.solved.has(id));
   const found = solvedFrames(left, open.track, from);
   open.solved = new Map([...open.solved, ...found]);
   const first = [...found].filter(([id]) => !repository.solutions.has(id));

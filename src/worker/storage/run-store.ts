@@ -86,9 +86,9 @@ export class RunStore {
     await this.keyValue.write({ puts: [], deletes: await this.keysOf(runId) });
   }
 
-  /** The id of the run that was open last; null if there is none or the stored value is damaged. */
-  async lastOpened(): Promise<string | null> {
-    const [text] = await this.keyValue.read([SESSION_KEY]);
+  /** The id of the run that was open last, or that another key names; null if there is none or the stored value is damaged. */
+  async lastOpened(key = SESSION_KEY): Promise<string | null> {
+    const [text] = await this.keyValue.read([key]);
     return text === undefined ? null : readSession(text);
   }
 

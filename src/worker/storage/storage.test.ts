@@ -107,7 +107,12 @@ describe('in IndexedDB', () => {
   test('the solution of an exercise is kept', async () => {
     const tab = openStored();
     await tab.ask({ type: 'openLast' });
-    await tab.ask({ type: 'perform', command: produce('x', 'all'), after: 7 });
+    await tab.ask({
+      type: 'perform',
+      command: produce('x', 'all'),
+      after: 7,
+      exerciseId: 'acknowledge-all',
+    });
     const { run } = await tab.ask({
       type: 'perform',
       command: { type: 'fetchFollowers' },

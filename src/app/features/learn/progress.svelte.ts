@@ -1,11 +1,11 @@
 import { SANDBOX_GOALS, type SandboxGoal } from '#core/sandbox-goal';
 import { isServedLessonId } from '#input/served-lesson';
 import type { RunInfo } from '#worker/protocol/index';
-import { GOALS_KEY, PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
+import { GOALS_KEY, PROGRESS_KEY, SOLVED_KEY, STEPS_START } from '../../ui/saved-work/keys';
 import { fieldsOf, joinWords } from '../../ui/saved-work/parse';
 import { savedWork } from '../../ui/saved-work/store.svelte';
 
-/** How far a scenario was taken: never opened, begun, seen to its end. */
+/** How far a scenario was taken: never opened, begun, seen in all its steps. */
 export type Progress = 'new' | 'begun' | 'finished';
 
 /** How far the user has got in each scenario, and with the sandbox's goals. Progress shows once it is stored. */
@@ -14,7 +14,7 @@ export class LessonProgress {
 
   /** The sandbox's goals that any run has met, in the order of their meeting. */
   readonly metGoals: readonly SandboxGoal[] = $derived.by(() =>
-    (this.work.read(GOALS_KEY)?.split(' ') ?? []).flatMap((id) =>
+    (this.work.readSettled(GOALS_KEY)?.split(' ') ?? []).flatMap((id) =>
       SANDBOX_GOALS.filter((goal) => goal === id),
     ),
   );
@@ -30,7 +30,7 @@ export class LessonProgress {
     return this.work.readSettled(SOLVED_KEY)?.split(' ').includes(scenarioId) ?? false;
   }
 
-  /** Notes the goals that a run has met up to a position. Live play computes further ahead. */
+  /** Notes the goals that the user's part of a run has met up to a position. Live play computes further ahead. */
   sawGoals(run: RunInfo | null, position: number): void {
     const goals = SANDBOX_GOALS.filter(
       (goal) => position >= (run?.goals[goal] ?? Infinity) && !this.metGoals.includes(goal),
@@ -38,19 +38,42 @@ export class LessonProgress {
     if (goals.length > 0) this.work.update(GOALS_KEY, (met) => joinWords(met, ...goals));
   }
 
-  /** Notes that frame `index` of a scenario's run was seen. */
+  /** Notes that frame `index` of a lesson or of an attempt at its challenge was seen. A frame that a drag passes was not. */
   readonly saw = (run: RunInfo | null, index: number): void => {
     const scenarioId = run?.scenarioId ?? null;
     if (run === null || scenarioId === null) return;
-    if (index >= (run.conclusion?.solvedAt ?? Infinity))
+    if (run.attemptId !== null && index >= (run.conclusion?.solvedAt ?? Infinity))
       this.work.update(SOLVED_KEY, (solved) => joinWords(solved, scenarioId));
     // Every save of a served file would add an entry.
-    if (isServedLessonId(scenarioId)) return;
-    const next = index >= run.frames - 1 ? 'finished' : 'begun';
-    if (run.isOwn || run.tryIt || [next, 'finished'].includes(this.progressOf(scenarioId))) return;
+    if (run.isOwn || run.tryIt || isServedLessonId(scenarioId)) return;
+    const before = fieldsOf(this.work.read(PROGRESS_KEY))[scenarioId];
+    if (before === 'finished') return;
+
+    const key = STEPS_START + scenarioId;
+    const ends = stepEndsOf(run);
+    const seen = ends.filter((end, at) =>
+      at === ends.length - 1 ? index >= end : index <= end && index > (ends[at - 1] ?? -1),
+    );
+    // A lesson that was begun in another browser or an earlier release has no steps here, and goes on from where it opens.
+    const earlier = before === 'begun' ? ends.slice(0, -1).filter((end) => end < index) : [];
+    this.work.update(key, (text) =>
+      joinWords(text ?? [0, ...earlier].join(' '), ...seen.map(String)),
+    );
+    const all = this.work.read(key)?.split(' ') ?? [];
+    const next = ends.every((end) => all.includes(String(end))) ? 'finished' : 'begun';
     this.work.update(PROGRESS_KEY, (text) => {
-      const all = fieldsOf(text);
-      return all[scenarioId] === 'finished' ? text : JSON.stringify({ ...all, [scenarioId]: next });
+      const fields = fieldsOf(text);
+      return fields[scenarioId] === 'finished'
+        ? text
+        : JSON.stringify({ ...fields, [scenarioId]: next });
     });
   };
+}
+
+/** The last frame of each step that the author has written, or else of the run. */
+function stepEndsOf({ steps, frames }: RunInfo): readonly number[] {
+  const ends = steps.flatMap(({ frame, automatic }) =>
+    automatic === undefined && frame > 0 ? frame : [],
+  );
+  return ends.length > 0 ? ends : [frames - 1];
 }

@@ -4,7 +4,15 @@ import { profileWith } from '../../ui/saved-work/testing/tabs';
 import { LessonProgress } from './progress.svelte';
 
 const lesson = (scenarioId: string) =>
-  ({ scenarioId, isOwn: false, frames: 10, conclusion: { solvedAt: 9 } }) as RunInfo;
+  ({
+    scenarioId,
+    isOwn: false,
+    attemptId: null,
+    frames: 10,
+    steps: [],
+    conclusion: { solvedAt: 9 },
+  }) as unknown as RunInfo;
+const attempt = (scenarioId: string) => ({ ...lesson(scenarioId), isOwn: true, attemptId: 'x' });
 
 test('two tabs keep each other’s progress, which shows once it is stored', async () => {
   const { openTab } = profileWith();
@@ -12,6 +20,8 @@ test('two tabs keep each other’s progress, which shows once it is stored', asy
   one.saw(lesson('a'), 9);
   other.saw(lesson('a'), 0);
   other.saw(lesson('b'), 9);
+  one.saw(attempt('a'), 9);
+  other.saw(attempt('b'), 9);
   expect([one.progressOf('a'), one.hasSolvedChallenge('a')]).toEqual(['new', false]);
   for (const tab of [one, other, new LessonProgress(await openTab())]) {
     await expect
@@ -21,4 +31,21 @@ test('two tabs keep each other’s progress, which shows once it is stored', asy
         ['finished', true],
       ]);
   }
+});
+
+test('a lesson whose own steps reach its challenge’s goal does not solve that challenge', async () => {
+  const work = await profileWith().openTab();
+  const progress = new LessonProgress(work);
+  progress.saw(lesson('a'), 9);
+  await work.settled();
+  expect([progress.progressOf('a'), progress.hasSolvedChallenge('a')]).toEqual(['finished', false]);
+});
+
+test('a goal shows once it is stored', async () => {
+  const work = await profileWith().openTab();
+  const progress = new LessonProgress(work);
+  progress.sawGoals({ goals: { shrink: 3, expand: 9 } } as RunInfo, 5);
+  expect(progress.metGoals).toEqual([]);
+  await work.settled();
+  expect(progress.metGoals).toEqual(['shrink']);
 });

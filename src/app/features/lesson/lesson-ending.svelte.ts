@@ -31,8 +31,10 @@ export class LessonEnding {
     const { run, index } = this.context.session;
     if (run === null || this.conclusion === null) return null;
     const { startsAt, hasChallenge } = this.conclusion;
-    const isInPlace = hasChallenge && (run.isOwn ? index >= startsAt : index === startsAt);
-    if (this.exercise.id === run.scenarioId && isInPlace) return 'challenge';
+    const isOpen = run.isOwn
+      ? run.attemptId !== null && index >= startsAt
+      : this.exercise.id === run.scenarioId && index === startsAt;
+    if (hasChallenge && isOpen) return 'challenge';
     return this.atLastStep && this.wantsTakeaway ? 'takeaway' : null;
   });
   readonly isSolved: boolean = $derived.by(

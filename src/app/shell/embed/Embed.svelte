@@ -112,10 +112,11 @@
   $effect(() => {
     const { index } = session;
     const shown = run;
+    const isDragging = player.dragging;
     const isHere = embedding.opened && moment !== null;
     untrack(() => {
       if (!isHere) return;
-      if (given.stores) progress.saw(shown, index);
+      if (given.stores && !isDragging) progress.saw(shown, index);
       embedding.reportPosition();
     });
   });

@@ -5,7 +5,7 @@ import { removeSaved } from '../local-storage';
 import { requestPersistentStorage } from '../persistent-storage';
 import { changedKeys, setText, transact, type Change, type Texts } from './database';
 import { handOver, takeOver } from './handover';
-import { ANSWERS_KEY, PROGRESS_KEY } from './keys';
+import { ANSWERS_KEY, PROGRESS_KEY, STEPS_START } from './keys';
 import { isWorkKey, migrate, migrateAll, noteCopiedPlaylists, startsFor } from './migration';
 
 /** After this long, the page stops waiting for a transaction and says that work is not saved. */
@@ -87,7 +87,8 @@ export class SavedWork {
         return;
       }
       // Merely watching a lesson must not bring up Firefox's prompt.
-      if (key !== PROGRESS_KEY && key !== ANSWERS_KEY) requestPersistentStorage();
+      if (![PROGRESS_KEY, ANSWERS_KEY, STEPS_START].some((start) => key.startsWith(start)))
+        requestPersistentStorage();
       this.uncommitted.set(key, [...(this.uncommitted.get(key) ?? []), change]);
       this.saveAll();
     });

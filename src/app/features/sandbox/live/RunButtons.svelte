@@ -25,7 +25,7 @@
 
   function newItems(shown: ShownFrame): readonly MenuItem[] {
     const item = (label: string, cluster: () => Cluster): MenuItem =>
-      callItem(label, () => void startSandbox(context, cluster()));
+      callItem(label, () => void startSandbox(context, cluster(), { isUnrelated: true }));
     return [
       item(t().newKafka, newSandbox),
       item(t().newCluster, newClusterSandbox),

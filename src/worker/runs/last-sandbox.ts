@@ -1,0 +1,36 @@
+/** Which run Sandbox continues. It is stored in the same transaction as that run. */
+import { isLive } from '#core/command';
+import type { OpenRun } from './open-run';
+import { exerciseIdOf, receivedActionsOf } from './run-purpose';
+import type { RunRepository } from './run-repository';
+
+/** The keys of the id of the last sandbox, and of the last one with several partitions. */
+const SANDBOX_KEYS = ['sandbox', 'sandbox/cluster'] as const;
+
+/** The keys that should name a run. A run that was imported or has no clients is continued only once it has played live. */
+export function sandboxKeysOf({ run, fullTrack }: OpenRun): readonly string[] {
+  const hasPlayed = fullTrack.commands.some(isLive);
+  const isSandbox =
+    run.scenarioId === null &&
+    exerciseIdOf(run.runId) === null &&
+    ('clients' in run.config
+      ? hasPlayed || receivedActionsOf(run.runId) === null
+      : hasPlayed && !fullTrack.rows.capabilities.network);
+  if (!isSandbox) return [];
+  return fullTrack.partitionNames.length > 0 ? SANDBOX_KEYS : SANDBOX_KEYS.slice(0, 1);
+}
+
+/** Undefined if the run is gone or cannot be opened. */
+export async function lastSandboxId(
+  repository: RunRepository,
+  { isCluster, otherwise }: { isCluster: boolean; otherwise: string | null },
+): Promise<string | undefined> {
+  const key = SANDBOX_KEYS[isCluster ? 1 : 0];
+  const last =
+    repository.unstoredSandboxes.get(key) ??
+    (await repository.store?.lastOpened(key).catch(() => null)) ??
+    otherwise;
+  await repository.refresh();
+  return repository.summaries().find(({ runId, problem }) => runId === last && problem === null)
+    ?.runId;
+}
