@@ -61,6 +61,8 @@ export function notesOf(student: Student, { students, title }: Roster): string[]
     const sharing = others.filter((other) => other.links.some((link) => link.code === code));
     if (name === 'different' || name === 'partial')
       notes.push(t()[name](inQuotes(submission.name)));
+    if (submission.correctedFrom !== undefined)
+      notes.push(t().corrected(inQuotes(submission.correctedFrom)));
     if (sharing.length > 0) notes.push(t().shared(some(sharing.map(nameOf))));
     else if (alsoFits.length > 0) notes.push(t().alsoFits(some(alsoFits)));
     if (submission.title !== title)

@@ -9,6 +9,7 @@ import {
   type Homework,
   type Submission,
 } from './homework-format';
+import { drillWork } from '../worker/testing/submissions';
 import { variantAfter } from './homework-variants';
 import { compress } from '#files/link-code';
 
@@ -76,4 +77,15 @@ test('a variant belongs to one name, and to an attempt that was made', () => {
   expect(isOwnVariant(newer, { ...answered, attempts: 2 })).toBe(false);
   expect(isOwnVariant(submission, work)).toBe(true);
   expect(isOwnVariant(submission, answered)).toBe(false);
+});
+
+test.each([
+  ['Ada Byrno', 'Ada Byron', true],
+  ['Ada', 'Ada Byron', true],
+  ['李蕾', '李雷', true],
+  ['Ana', 'Bo', false],
+  ['Ada Byron', 'Carl Byron', false],
+])('the variants of %s count for the corrected name %s: %s', (correctedFrom, name, counts) => {
+  const submission = { format: 'isrscope-submission/2', name, correctedFrom } as const;
+  expect(isOwnVariant(submission, drillWork(correctedFrom))).toBe(counts);
 });

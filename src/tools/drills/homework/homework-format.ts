@@ -8,6 +8,7 @@ import { compress, decompress } from '#files/link-code';
 import { LinkError } from '#files/share-code';
 import { normalizedName } from '../variant';
 import { variantsUpTo } from './homework-variants';
+import { isCorrection } from './names';
 
 export const HOMEWORK_LIMITS = {
   /** Drills and challenges of one homework. */
@@ -59,6 +60,8 @@ const submissionSchema = v.object({
   format: v.picklist(['isrscope-submission/1', 'isrscope-submission/2']),
   title,
   name: nameSchema,
+  /** The name under which the work was begun, if the student has corrected it since. It selects the variants. */
+  correctedFrom: v.exactOptional(nameSchema),
   /** One for each task, with no attempts if it was not begun. It holds no verdict. */
   work: listOf(workSchema),
 });
@@ -70,9 +73,14 @@ export type Submission = v.InferOutput<typeof submissionSchema>;
 
 /** Whether a drill was done in a variant that the submission's name gets within the reported attempts. */
 export function isOwnVariant(
-  { format, name }: Pick<Submission, 'format' | 'name'>,
+  {
+    format,
+    name: given,
+    correctedFrom = given,
+  }: Pick<Submission, 'format' | 'name' | 'correctedFrom'>,
   { id: drill, variant, attempts, diagnosis }: Extract<Work, { kind: 'drill' }>,
 ): boolean {
+  const name = isCorrection(correctedFrom, given) ? correctedFrom : given;
   if (normalizedName(variant) === normalizedName(name)) return true;
   // An attempt without an answer may not have been counted yet.
   const retries = attempts - Number(diagnosis !== null);

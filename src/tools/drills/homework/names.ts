@@ -1,9 +1,10 @@
 /**
- * Compares the name in a teacher's list with the one that a student typed. Variants never depend on this.
+ * Compares the name in a teacher's list with the one that a student typed. No name's variants depend on this.
  *
  * Only a letter of an alphabet is an initial, and a word is never taken apart, so 李雷 fits neither 李小雷 nor 雷李.
  * Nicknames, typing errors and another script do not fit.
  */
+import { likelyName } from '#files/names';
 import { normalizedName } from '../variant';
 
 export const FIT = {
@@ -61,6 +62,14 @@ export function haveOtherAccents(one: string, other: string): boolean {
 
 export function fitOf(one: Spellings, other: Spellings): number {
   return Math.max(...one.flatMap((words) => other.map((others) => fitOfWords(words, others))));
+}
+
+/** Whether two names can be one person's: they fit, or are at most two letters apart. */
+export function isCorrection(typed: string, corrected: string): boolean {
+  return (
+    fitOf(spellingsOf(typed), spellingsOf(corrected)) > FIT.none ||
+    likelyName(normalizedName(typed), [normalizedName(corrected)]) !== undefined
+  );
 }
 
 function fitOfWords(one: readonly string[], other: readonly string[]): number {

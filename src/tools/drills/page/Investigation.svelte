@@ -8,6 +8,7 @@
   import { variantOf } from '../variant';
   import { getRunContext } from '#app/run/context';
   import { pageLanguage } from '#app/ui/language.svelte.ts';
+  import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import AlertBar from './AlertBar.svelte';
   import AnswerForm from './AnswerForm.svelte';
   import Charts from './Charts.svelte';
@@ -38,6 +39,8 @@
       session.attempt(async () => {
         await session.request({ type: 'language', language });
         const response = await session.request({ type: 'drillScreen', ...record.attempt });
+        // A line's output is shown once the line is stored.
+        await savedWork.settled();
         if (wanted !== JSON.stringify(record.attempt)) return;
         ({ screen } = response);
         record.update({ wrongRequests: screen.wrongRequests });

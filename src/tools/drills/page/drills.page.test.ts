@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { codeOf, isOwnVariant, readSubmission } from '../homework/homework-format';
 import {
   act,
@@ -261,4 +261,89 @@ test.each([1, 2] as const)('a retry in homework of version %i', async (version) 
   const [work] = submission.work;
   expect(work?.kind === 'drill' && isOwnVariant(submission, work)).toBe(true);
   await expectText('homework', '✓ Solved');
+});
+
+describe('with two names', () => {
+  const tasks = [
+    { kind: 'challenge', id: 'how-a-record-is-committed' },
+    { kind: 'drill', id: 'paged-again' },
+  ] as const;
+  const homework = async () =>
+    `#/homework/${await codeOf({ format: 'isrscope-homework/2', title: '', tasks })}`;
+  const handedIn = async () =>
+    readSubmission((await hashIn('link to hand in')).split('/')[2] ?? '');
+
+  async function beginChallenge(name: string): Promise<void> {
+    await open(await homework());
+    await fill(field(/^Your name/), name);
+    await click(button('Begin'));
+    await click(button('How a record gets committed'));
+    await find('homework-banner');
+    await act('broker-2', /^Pause/);
+    await act('producer-card', /acks=all$/);
+    await click(button(/^Run the clock/));
+  }
+
+  async function finishChallenge(): Promise<void> {
+    await act('broker-2', /^Resume/);
+    await click(button(/^Run the clock/));
+    await press('End');
+  }
+
+  async function rename(name: string, how: string): Promise<void> {
+    await open(await homework());
+    await click(button(how));
+    await fill(field(/^Your name/), name);
+    await click(button(/^(Begin|Save the name)$/));
+  }
+
+  test.each([true, false])('an attempt stays with its maker (solved: %s)', async (isSolved) => {
+    await beginChallenge('Ana');
+    if (isSolved) await finishChallenge();
+    await rename('Bo', 'Change the name');
+    await click(link(/Back to Lesson 2/));
+    await find('homework-banner');
+    if (!isSolved) await finishChallenge();
+    const attempt = location.hash;
+    await click(link('Back to the homework'));
+    expect((await handedIn()).work[0]).toMatchObject({ attempts: 0, moves: [] });
+
+    await open(attempt);
+    await expectText('homework-banner', 'does not count');
+    await rename('ana', 'Change the name');
+    await open(attempt);
+    await expectText('homework-banner', 'Solved.');
+  });
+
+  test('an attempt does not count for another student’s homework', async () => {
+    const other = `#/homework/${await codeOf({ format: 'isrscope-homework/2', title: 'B', tasks })}`;
+    await open(other);
+    await fill(field(/^Your name/), 'Bo');
+    await click(button('Begin'));
+    await beginChallenge('Ana');
+    await open(other);
+    expect((await handedIn()).work[0]).toMatchObject({ attempts: 0 });
+  });
+
+  test('a corrected name keeps the work and its variants', async () => {
+    await beginChallenge('Ada Byrno');
+    await finishChallenge();
+    await click(link('Back to the homework'));
+    await click(link('Paged again'));
+    await click(button('Nothing is wrong'));
+    await click(button('Show what happened'));
+    await find('drill-verdict');
+
+    await rename('Bo', 'Correct a typo');
+    await expectText(byRole('alert'), 'differs too much');
+    await click(button('Cancel'));
+    await rename('Ada Byron', 'Correct a typo');
+    await rename('Bo', 'Change the name');
+    await expectText('homework', /Working as Bo.*Not started.*Not started/);
+    await rename('Ada Byron', 'Change the name');
+    await reload();
+    expect(await handedIn()).toMatchObject({ name: 'Ada Byron', correctedFrom: 'Ada Byrno' });
+    await open(await hashIn('link to hand in'));
+    await expectText('submission', /Ada Byron.*“Ada Byrno”.*✓ Solved.*✓ Solved/);
+  });
 });

@@ -38,13 +38,13 @@ export async function gradeSubmission(
   code: string,
 ): Promise<GradedSubmission> {
   const submission = await readSubmission(code);
-  const { title, name, work: all } = submission;
+  const { title, name, correctedFrom, work: all } = submission;
   const tasks: GradedWork[] = [];
   for (const [index, work] of all.entries()) {
     const progress = { activity: t().replaying, share: index / all.length };
     tasks.push(await gradeWork(scenarios, { work, submission }, progress));
   }
-  return { title, name, tasks, terminal: terminalOf(submission) };
+  return { title, name, correctedFrom, tasks, terminal: terminalOf(submission) };
 }
 
 /** How many places without a submission are listed, for each submission that may be graded. */

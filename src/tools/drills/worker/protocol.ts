@@ -26,6 +26,7 @@ export interface GradedWork extends Result {
 export interface GradedSubmission extends Pick<Attempt, 'terminal'> {
   readonly title: string;
   readonly name: string;
+  readonly correctedFrom: string | undefined;
   readonly tasks: readonly GradedWork[];
 }
 

@@ -5,6 +5,7 @@
 </script>
 
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import type { ActiveExercise } from '#app/run/active-exercise.svelte.ts';
   import { getRunContext } from '#app/run/context';
   import ChunkOutlet from '#app/ui/ChunkOutlet.svelte';
@@ -13,6 +14,8 @@
   /** Loads the banner if the open challenge counts for some homework. */
   const { exercise }: { exercise: ActiveExercise } = $props();
   const { session } = getRunContext();
+  // On another page, the student can change their name or take on homework.
+  onDestroy(() => (exercise.newAttemptId = null));
   const homework = $derived.by(() => {
     const { scenarioId: id = null, isOwn = false } = session.run ?? {};
     const codes = id !== null && (isOwn || id === exercise.id) ? homeworkOf(id) : [];

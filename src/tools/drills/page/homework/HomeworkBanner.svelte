@@ -4,25 +4,45 @@
   import { getRunContext } from '#app/run/context';
   import type { ActiveExercise } from '#app/run/active-exercise.svelte.ts';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
+  import { inQuotes } from '#i18n/words';
   import t from '#texts/homework';
   import { Student } from './student';
 
-  /** Stands above a challenge that is homework, and saves each attempt for every homework that has it. */
+  /** Stands above a challenge that is homework, and saves each attempt for the name under which it was begun. */
   interface Props {
     readonly exercise: ActiveExercise;
     readonly id: string;
-    /** The link leads back to the first. */
+    /** Every homework that has the challenge. The first was opened last. */
     readonly codes: readonly string[];
   }
   const { exercise, id, codes }: Props = $props();
   const { session } = getRunContext();
   const { run } = $derived(session);
-  const students = $derived(codes.map((code) => new Student(code)));
+  const attemptId = $derived(run?.attemptId ?? null);
+  const all = $derived(codes.map((code) => new Student(code)));
+  /** The student who is working now, in each homework that has their name. */
+  const present = $derived(all.filter((student) => all[0]?.fits(student)));
+  const makers = $derived(present.filter((student) => student.hasMade(id, attemptId ?? '')));
+  /** As a text, it stays the same when an attempt is saved. */
+  const makerCodes = $derived(makers.map(({ code }) => code).join(' '));
+  const students = $derived(makers.length > 0 ? makers : present);
   const isDone = $derived(students.every((student) => student.hasSolved(id)));
   let isTooLong = $state(false);
-  const status = $derived(
-    isDone ? 'challengeSolved' : isTooLong ? 'tooManyMoves' : 'challengeCounts',
-  );
+  const status = $derived.by(() => {
+    if (isDone) return t().challengeSolved;
+    if (run?.isOwn === true && makers.length === 0)
+      return t().otherAttempt(inQuotes(present[0]?.name ?? ''));
+    return isTooLong ? t().tooManyMoves : t().challengeCounts;
+  });
+
+  function beginAttempt(): void {
+    const { newAttemptId } = exercise;
+    if (newAttemptId === null) return;
+    untrack(() => {
+      for (const student of present) student.beginAttempt(id, newAttemptId);
+      exercise.newAttemptId = null;
+    });
+  }
 
   function countHints(): () => void {
     exercise.onhint = () => {
@@ -33,10 +53,11 @@
   }
 
   function saveAttempt(): void {
-    const [lessonId, all] = [id, students];
+    const [lessonId, owners] = [id, makerCodes.split(' ').map((code) => new Student(code))];
     isTooLong = false;
-    if (run?.isOwn !== true || run.conclusion === null) return;
+    if (makerCodes === '' || !run?.conclusion) return;
     const { runId, conclusion } = run;
+    const madeIn = attemptId ?? '';
     const isSolved = conclusion.solvedAt !== null;
     void untrack(async () => {
       const solutions = Number(isSolved && !isDone);
@@ -44,14 +65,9 @@
       await session.attempt(async () => {
         const { moves } = await session.request({ type: 'challengeMoves' });
         if (moves.length === 0) return;
-        // Back, or another tab, may have left another challenge active.
-        if (session.run?.runId === runId) exercise.start(lessonId);
         isTooLong = moves.length >= HOMEWORK_LIMITS.moves;
-        for (const student of isTooLong ? [] : all)
-          student.updateChallenge(lessonId, (last) => {
-            const attempts = last.attempts + Number(last.runId !== runId);
-            return { moves: [...moves], attempts, runId, isSolved };
-          });
+        for (const student of isTooLong ? [] : owners)
+          student.saveAttempt(lessonId, madeIn, { moves: [...moves], runId, isSolved });
       });
       await savedWork.settled();
       exercise.unstoredSolutions -= solutions;
@@ -59,9 +75,9 @@
   }
 </script>
 
-<p data-testid="homework-banner" {@attach countHints} {@attach saveAttempt}>
-  <span role="status">{t()[status]}</span>
-  <a href="#/homework/{codes[0]}">{t().back}</a>
+<p data-testid="homework-banner" {@attach countHints} {@attach beginAttempt} {@attach saveAttempt}>
+  <span role="status">{status}</span>
+  <a href="#/homework/{students[0]?.code}">{t().back}</a>
 </p>
 
 <style>

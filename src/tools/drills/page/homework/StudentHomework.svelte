@@ -2,7 +2,6 @@
   import { untrack } from 'svelte';
   import { drillById } from '../../content/drills';
   import drillTexts from '#texts/drill-texts';
-  import { DRILL_LIMITS } from '../../attempt';
   import type { Homework } from '../../homework/homework-format';
   import AllWork from '#app/features/all-work/AllWork.svelte';
   import { contentTitle } from '#app/ui/routes/content-pages';
@@ -12,6 +11,7 @@
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { assign } from './assignments';
   import t from '#texts/homework';
+  import NameForm from './NameForm.svelte';
   import { Student } from './student';
   import TaskList from './TaskList.svelte';
   import TextPage from './TextPage.svelte';
@@ -26,18 +26,12 @@
   }
   const { code, homework, number, onchallenge }: Props = $props();
   const student = untrack(() => new Student(code));
-  let isRenaming = $state(false);
-  const name = $derived(isRenaming ? '' : student.readName());
-  let typed = $state(student.readName());
+  /** A form is open from a click on its button, or from the entry of a first name, until the name is stored. */
+  let form = $state<'change' | 'correct' | null>(null);
+  const name = $derived(form === null ? student.name : '');
   const hash = $derived(`#/homework/${code}`);
   const task = $derived(homework.tasks[(number ?? 0) - 1]);
   const drill = $derived(task?.kind === 'drill' ? drillById(task.id) : undefined);
-
-  function begin(event: SubmitEvent): void {
-    event.preventDefault();
-    student.saveName(typed.trim());
-    isRenaming = false;
-  }
 
   function assignChallenges(): void {
     if (name === '') return;
@@ -52,13 +46,13 @@
 {#if savedWork.isFailing}<p class="callout" role="alert">{t().unsaved}</p>{/if}
 
 {#if drill !== undefined && name !== ''}
-  {#key drill}
+  {#key `${drill.id} ${name}`}
     <DrillFrame
       title={drillTexts()[`${drill.id}.title`]}
       detail={drills().version(drill.version)}
       back={{ href: hash, label: t().back }}
     >
-      <Drill {drill} record={student.drill(homework, drill.id, name)}>
+      <Drill {drill} record={student.drill(homework, drill.id)}>
         <a href={hash}>{t().back}</a>
       </Drill>
     </DrillFrame>
@@ -67,26 +61,20 @@
   {#key name}
     <TextPage title={homework.title || contentTitle('homework')}>
       {#if name === ''}
-        <form class="flow" onsubmit={begin}>
-          <label class="field">
-            {t().nameLabel}
-            <input
-              required
-              pattern=".*\S.*"
-              autocomplete="name"
-              maxlength={DRILL_LIMITS.nameCharacters}
-              bind:value={typed}
-            />
-          </label>
-          <p class="muted">{t().nameText}</p>
-          <button type="submit" class="primary">{t().begin}</button>
-        </form>
+        <NameForm
+          {student}
+          {homework}
+          isCorrection={form === 'correct'}
+          onsaving={() => (form ??= 'change')}
+          onclose={() => (form = null)}
+        />
       {:else}
-        <p>
+        <p class="inline">
           {t().workingAs(name)}
-          <button type="button" onclick={() => (isRenaming = true)}>{t().changeName}</button>
+          <button type="button" onclick={() => (form = 'correct')}>{t().correctName}</button>
+          <button type="button" onclick={() => (form = 'change')}>{t().changeName}</button>
         </p>
-        {@const submission = student.submission(homework, name)}
+        {@const submission = student.submission(homework)}
         {#key JSON.stringify(submission)}<TaskList {submission} {hash} {onchallenge} />{/key}
       {/if}
       <AllWork />

@@ -2,7 +2,7 @@
   import { onDestroy } from 'svelte';
   import { drillById } from '../../content/drills';
   import { partsOf } from '../../homework/grades';
-  import { paragraph } from '#i18n/words';
+  import { inQuotes, paragraph } from '#i18n/words';
   import { getRunContext } from '#app/run/context';
   import { contentTitle } from '#app/ui/routes/content-pages';
   import { defaultMetrics } from '../default-metrics';
@@ -12,6 +12,7 @@
   import Replay from '../Replay.svelte';
   import Reveal from '../Reveal.svelte';
   import { graded } from './graded.svelte';
+  import classReport from '#texts/class-report';
   import gradePage from '#texts/grade-page';
   import t from '#texts/homework';
   import ResultMarks from './ResultMarks.svelte';
@@ -64,6 +65,9 @@
   <TextPage
     title={[title || contentTitle('submission'), name].filter(Boolean).map(isolate).join(' · ')}
   >
+    {#if submission.value?.correctedFrom !== undefined}
+      <p class="callout">{classReport().corrected(inQuotes(submission.value.correctedFrom))}</p>
+    {/if}
     <ol class="stack">
       {#each tasks as task, at (at)}
         {@const { work, solved, shortfalls, moves } = task}

@@ -1,13 +1,20 @@
-/** What a browser keeps of one homework: the student's name, and their work under that name. */
+/**
+ * What a browser keeps of one homework: who is working, and each student's work. Work is kept under the name that its
+ * student typed first, which also selects the variants. A correction changes only the name that is shown and handed in.
+ */
 import * as v from 'valibot';
 import { countSchema, nameSchema } from '../../attempt';
 import { normalizedName } from '../../variant';
 import type { Homework, Submission, Task, Work } from '../../homework/homework-format';
+import { FIT, fitOf, isCorrection, spellingsOf } from '../../homework/names';
 import { DrillRecord } from '../drill-record';
 import { parseSaved } from '#app/ui/saved-work/parse';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 
 export const HOMEWORK_FORMAT = 'isrscope.homework/1';
+export const CORRECTION_FORMAT = 'isrscope.homework-name/1';
+
+export const correctionSchema = v.object({ typed: nameSchema, corrected: nameSchema });
 
 const SUBMISSION_FORMATS = {
   'isrscope-homework/1': 'isrscope-submission/1',
@@ -20,6 +27,8 @@ export const challengeSchema = v.object({
   hints: countSchema,
   /** Every attempt is a run of its own. */
   runId: v.string(),
+  /** The attempts that were begun under this name. No other counts for it. */
+  attemptIds: v.optional(v.array(v.string())),
   /** Keeps later attempts from replacing the moves. It is never handed in. */
   isSolved: v.boolean(),
 });
@@ -31,6 +40,11 @@ function parseChallenge(text: string | null): ChallengeRecord {
   return parseSaved(text, challengeSchema) ?? fresh;
 }
 
+/** Releases up to 0.6 name only the last attempt. */
+function attemptsIn({ attemptIds, runId }: ChallengeRecord): string[] {
+  return attemptIds ?? [runId].filter(Boolean);
+}
+
 /** Joins the records of two browsers. A solution comes first, and then this browser's attempt. Both attempts remain as runs. */
 export function combineChallenges(ourText: string, theirText: string): string {
   const [ours, theirs] = [parseChallenge(ourText), parseChallenge(theirText)];
@@ -40,6 +54,9 @@ export function combineChallenges(ourText: string, theirText: string): string {
     ...(ours.moves.length === 0 ? theirs : ours),
     attempts: Math.max(ours.attempts, theirs.attempts),
     hints: Math.max(ours.hints, theirs.hints),
+    attemptIds: theirs.attemptIds
+      ? [...new Set([ours, theirs].flatMap(attemptsIn))]
+      : ours.attemptIds,
   });
 }
 
@@ -47,21 +64,60 @@ export class Student {
   private readonly scope: string;
 
   /** `code` is that of the homework's link, which ends with its digest. */
-  constructor(code: string) {
+  constructor(readonly code: string) {
     this.scope = code.split('.').at(-1) ?? '';
   }
 
   /** Empty until one is entered. */
-  readName(): string {
-    return parseSaved(savedWork.read(`${HOMEWORK_FORMAT} ${this.scope}`), nameSchema) ?? '';
+  get name(): string {
+    return this.correctionAt(this.correctionKey)?.corrected ?? this.typedName;
   }
 
-  saveName(name: string): void {
-    savedWork.update(`${HOMEWORK_FORMAT} ${this.scope}`, () => JSON.stringify(name));
+  /** Goes on with the work of whoever has this name, or begins anew. */
+  changeName(name: string): void {
+    const typed = this.typedNameOf(name);
+    savedWork.update(`${HOMEWORK_FORMAT} ${this.scope}`, () => JSON.stringify(typed));
   }
 
-  drill(homework: Homework, id: string, name: string): DrillRecord {
+  /** Gives the present work another spelling of its name. Returns why it cannot, or null. */
+  correctName(homework: Homework, corrected: string): 'notATypo' | 'nameTaken' | null {
+    const [typed, other] = [this.typedName, this.typedNameOf(corrected)];
+    if (!this.hasWork(homework, typed)) this.changeName(corrected);
+    else if (!isCorrection(typed, corrected)) return 'notATypo';
+    else if (!isSameName(other, typed) && this.hasWork(homework, other)) return 'nameTaken';
+    else savedWork.update(this.correctionKey, () => JSON.stringify({ typed, corrected }));
+    return null;
+  }
+
+  /** Whether the name in another homework can be this student's. */
+  fits({ name }: Student): boolean {
+    return fitOf(spellingsOf(name), spellingsOf(this.name)) > FIT.none;
+  }
+
+  drill(homework: Homework, id: string, name = this.typedName): DrillRecord {
     return new DrillRecord(id, name, this.scope, homework);
+  }
+
+  hasMade(id: string, attemptId: string): boolean {
+    return attemptsIn(parseChallenge(savedWork.read(this.keyOf(id)))).includes(attemptId);
+  }
+
+  beginAttempt(id: string, attemptId: string): void {
+    this.updateChallenge(id, (last) => ({ attemptIds: [...attemptsIn(last), attemptId] }));
+  }
+
+  /** Does nothing if the attempt is another student's, as it is after a change of name. */
+  saveAttempt(
+    id: string,
+    attemptId: string,
+    attempt: Pick<ChallengeRecord, 'moves' | 'runId' | 'isSolved'>,
+  ): void {
+    if (!this.hasMade(id, attemptId)) return;
+    this.updateChallenge(id, (last) => ({
+      ...attempt,
+      attempts: last.attempts + Number(last.runId !== attempt.runId),
+      attemptIds: attemptsIn(last),
+    }));
   }
 
   /** Whether a solution of the challenge is stored. */
@@ -77,19 +133,50 @@ export class Student {
     });
   }
 
-  submission(homework: Homework, name: string): Submission {
+  submission(homework: Homework): Submission {
     const { format, title, tasks } = homework;
-    const work = tasks.map((task) => this.workOn(homework, task, name));
-    return { format: SUBMISSION_FORMATS[format], title, name, work };
+    const { name, typedName } = this;
+    const correction = isSameName(name, typedName) ? {} : { correctedFrom: typedName };
+    const work = tasks.map((task) => this.workOn(homework, task, typedName));
+    return { format: SUBMISSION_FORMATS[format], title, name, ...correction, work };
+  }
+
+  private get typedName(): string {
+    return parseSaved(savedWork.read(`${HOMEWORK_FORMAT} ${this.scope}`), nameSchema) ?? '';
+  }
+
+  private get correctionKey(): string {
+    return [CORRECTION_FORMAT, this.scope, normalizedName(this.typedName)].join(' ');
+  }
+
+  private correctionAt(key: string) {
+    return parseSaved(savedWork.read(key), correctionSchema);
+  }
+
+  /** The name under which the work of a student with this name is kept. */
+  private typedNameOf(name: string): string {
+    const corrections = savedWork
+      .settledKeys(`${CORRECTION_FORMAT} ${this.scope} `)
+      .flatMap((key) => this.correctionAt(key) ?? []);
+    return corrections.find(({ corrected }) => isSameName(corrected, name))?.typed ?? name;
+  }
+
+  private hasWork(homework: Homework, name: string): boolean {
+    const work = homework.tasks.map((task) => this.workOn(homework, task, name));
+    return work.some(({ attempts, hints }) => attempts + hints > 0);
   }
 
   private workOn(homework: Homework, { kind, id }: Task, name: string): Work {
     if (kind === 'drill') return this.drill(homework, id, name).work;
-    const { moves, attempts, hints } = parseChallenge(savedWork.read(this.keyOf(id)));
+    const { moves, attempts, hints } = parseChallenge(savedWork.read(this.keyOf(id, name)));
     return { kind, id, moves, attempts, hints };
   }
 
-  private keyOf(id: string): string {
-    return [HOMEWORK_FORMAT, this.scope, id, normalizedName(this.readName())].join(' ');
+  private keyOf(id: string, name = this.typedName): string {
+    return [HOMEWORK_FORMAT, this.scope, id, normalizedName(name)].join(' ');
   }
+}
+
+function isSameName(one: string, other: string): boolean {
+  return normalizedName(one) === normalizedName(other);
 }

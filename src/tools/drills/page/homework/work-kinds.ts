@@ -6,7 +6,13 @@ import { combineDrills, DRILL_FORMAT, drillSchema } from '../drill-record';
 import { ASSIGNMENT_KEY } from './assignments';
 import { DRAFT_KEY, draftSchema } from './draft';
 import t from '#texts/added-homework';
-import { challengeSchema, combineChallenges, HOMEWORK_FORMAT } from './student';
+import {
+  challengeSchema,
+  combineChallenges,
+  CORRECTION_FORMAT,
+  correctionSchema,
+  HOMEWORK_FORMAT,
+} from './student';
 
 const fits = (schema: v.GenericSchema) => (text: string) => parseSaved(text, schema) !== null;
 
@@ -24,6 +30,11 @@ export const WORK_KINDS: readonly WorkKind[] = [
     keys: new RegExp(`^${HOMEWORK_FORMAT} \\S*$`),
     isValid: fits(nameSchema),
     label: (count) => t().names(count),
+  },
+  {
+    keys: new RegExp(`^${CORRECTION_FORMAT} `),
+    isValid: fits(correctionSchema),
+    label: (count) => t().corrections(count),
   },
   {
     keys: new RegExp(`^${HOMEWORK_FORMAT} `),
