@@ -33,7 +33,11 @@ describe('a sample', () => {
   const [ada, jose, sean] = ['Ada Byron: yes', 'José García: yes', "Sean O'Neil: yes"];
   const [carl, dana] = ['Carl Copy: wrong-name', 'Dana Late: missing'];
   const EXPECTED: Record<string, [verdicts: string[], totals: string, report: RegExp]> = {
-    'base64-one-of-three.mbox': [[ada, sean], '1,1', /Line 16 .*base64/],
+    'base64-one-of-three.mbox': [
+      [ada, jose, sean],
+      '1,1,1',
+      /^Found 3 usable links and 3 students\.\n/,
+    ],
     'canvas-student-column.csv': [[ada, carl, dana], '1,1,0', /“Student”.*Line 4 \(Dana/s],
     'first-last-columns-copied-link.csv': [
       [ada, carl, 'Sam Short: damaged', dana],
@@ -48,8 +52,8 @@ describe('a sample', () => {
       '1,1,1,0',
       /^Found 3 usable links and 4 students/,
     ],
-    'multipart.mbox': [[ada, jose, sean], '1,1,1', /not counted again\.\n/],
-    'resubmitted.csv': [[ada], '1', /“Week 0”, not “Week 1”.*3 links/],
+    'multipart.mbox': [[ada, jose, sean], '1,1,1', /^Found 3 usable links and 3 students\.\n/],
+    'resubmitted.csv': [[ada, ada], '1,1', /“Week 0”, not “Week 1”.*2 links/],
     'roster-accent-apostrophe-initial.csv': [
       ['Ada K. Byron: yes', jose, sean],
       '1,1,1',
@@ -71,9 +75,10 @@ describe('a sample', () => {
   });
 
   test('takes a late link from another file', async () => {
+    const unsolved = challengeWork([]);
     const list = fileURLToPath(new URL('moodle-not-submitted.csv', SAMPLES));
     const { verdicts, rows, stderr } = await grade(
-      `${await linkOf('late dana')}\n${await linkOf('Eve')}`,
+      `${await submissionLink('late dana', unsolved)}\n${await submissionLink('Eve', unsolved)}`,
       list,
     );
     expect(verdicts).toEqual([ada, jose, sean, 'Dana Late: no', 'Eve: no']);
@@ -119,7 +124,49 @@ test('the best of a student’s own links for this homework counts', async () =>
   expect(await of(await submissionLink('Ada', solved), failed)).toEqual(['Ada: yes']);
   expect(await of(failed, await submissionLink('Bo', solved), `#/submission/${old}`)).toEqual([
     'Ada: no',
+    'Ada: yes',
   ]);
+});
+
+test.each([
+  ['another title', 'Week 0', 'Week 0'],
+  ['the same title', 'Week 1', 'Week 1 (2)'],
+  ['no title', '', 'Untitled'],
+])('a link for other tasks with %s has its own total', async (_, title, shown) => {
+  const stray = (name: string) =>
+    codeOf({ format: 'isrscope-submission/1', title, name, work: [challengeWork(SOLUTION)] });
+  const input = [
+    'name,link',
+    `Cy,#/submission/${await stray('Cy')}`,
+    `Ada,${await submissionLink('Ada', drillWork('Ada'))}`,
+    `Ada,#/submission/${await stray('Ada')}`,
+    `Bo,${await linkOf('Bo')}`,
+    `Di,${await linkOf('Di')}`,
+  ].join('\n');
+  const { rows, verdicts } = await grade(input);
+  expect(rows.map((row) => [row.homework, row['list name'], row.total].join(' '))).toEqual([
+    'Week 1 Cy 0',
+    'Week 1 Ada 1',
+    'Week 1 Bo 0',
+    'Week 1 Di 0',
+    `${shown} Cy 1`,
+    `${shown} Ada 1`,
+  ]);
+  expect(rows[0]?.notes).toBe(`A link is for “${shown}”, not “Week 1”.`);
+  expect(verdicts.join(', ')).toBe('Cy: missing, Ada: yes, Bo: no, Di: no, Cy: yes, Ada: yes');
+});
+
+test('a corrected name is graded with its first variants, and noted', async () => {
+  const code = await codeOf({
+    format: 'isrscope-submission/2',
+    title: '',
+    name: 'Ada Byron',
+    correctedFrom: 'Ada Byrno',
+    work: [drillWork('Ada Byrno')],
+  });
+  const { verdicts, rows } = await grade(`name,link\nAda Byron,#/submission/${code}`);
+  expect(verdicts).toEqual(['Ada Byron: yes']);
+  expect(rows[0]?.notes).toContain('“Ada Byrno”');
 });
 
 describe('classmates', () => {

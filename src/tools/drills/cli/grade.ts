@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { scenarioLoaders } from '#content/scenario-loaders';
-import { decodeClassList } from '../homework/class-list';
+import { decodeClassList } from '../homework/decode-class-list';
 import { countsOf, filesOf, notesOf, placeOf } from '../homework/class-report';
 import { csvByStudent, csvByTask } from '../homework/grades';
 import classReport from '#texts/class-report';
@@ -26,19 +26,20 @@ export const subcommand: Subcommand = {
   name,task,solved,attempts,hints
 
 solved is yes, no, damaged, missing for a row without a link, or wrong-name for another person's link.
-If a student handed in several links, each task's best result counts.
+If a student handed in several links for one homework, each task's best result counts. Links for
+several homeworks are graded separately, and the CSV then ends with a column "homework".
 
-  --by-student   Print one row for each student: the list's name, the link's name, each task with a
-                 drill's diagnosis and repair, a total, and notes. A differing name is noted and
-                 still graded.
+  --by-student   Print one row for each student and homework: the list's name, the link's name, each
+                 task with a drill's diagnosis and repair, a total, and notes. A differing name is
+                 noted and still graded.
 
-A file is any text with links in it. If it is a table with a column such as "Name" or "Student", or
-with "First name" and "Last name", each link's name is compared with its row's. Word order, initials,
-accents, spacing and punctuation do not matter.
+A file is any text with links in it, or email saved as .eml or .mbox. If it is a table with a column
+such as "Name" or "Student", or with "First name" and "Last name", each link's name is compared with
+its row's. Word order, initials, accents, spacing and punctuation do not matter.
 
 Standard error first gives the number of links and students, the name column, and the line of each
-row or link that cannot be used. Grading cannot read email in base64, attachments, Outlook's .msg
-files, or links that an email filter has replaced with its own.
+row or link that cannot be used. Grading cannot read Office files, Outlook's .msg files, or links
+that an email filter has replaced with its own.
 
 Attempts and hints are self-reported, and a determined student can read the answers out of the
 page's code.
@@ -87,7 +88,8 @@ function reportOf(roster: Roster): string[] {
     ...filesOf(roster),
     ...roster.unused.map((one) => `${placeOf(one, one.who)}: ${classReport()[one.problem]}`),
     ...roster.students.flatMap((student) => {
-      const notes = student.links.length > 0 ? notesOf(student, roster) : [];
+      const handedIn = new Set(student.links.map(({ homework }) => homework));
+      const notes = [...new Set([...handedIn].flatMap((one) => notesOf(student, roster, one)))];
       return notes.length > 0 ? `${placeOf(student, nameOf(student))}: ${notes.join(' ')}` : [];
     }),
   ];

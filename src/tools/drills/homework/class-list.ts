@@ -1,13 +1,12 @@
 /**
  * Finds the submissions in what a teacher has collected, and says where it found none.
  *
- * A table with a name column gives an entry for each row. Any other text is searched for links. Mails are not parsed:
- * their "From" lines only divide the text, so that a mail without a link is reported and a signature's URL is not.
+ * A table with a name column gives an entry for each row. Any other text is searched for links, mail by mail,
+ * so that a mail without a link is reported and a signature's URL is not.
  */
+import { greatest, groups } from 'd3';
 import { firstIndex } from '#core/first-index';
-import { decodeText } from '#files/decode';
-import { FileError } from '#files/file-error';
-import t from '#texts/class-report';
+import { decoded, mailsIn, SENDER, type Mail } from './mails';
 
 export type Problem =
   | 'cutShort'
@@ -15,7 +14,6 @@ export type Problem =
   | 'newer'
   | 'assignment'
   | 'otherUrl'
-  | 'base64'
   | 'mailWithoutLink'
   | 'rowWithoutLink';
 
@@ -29,7 +27,7 @@ export type Entry = Found & {
   readonly name?: string;
   /** The row's value for each of `ID_COLUMNS`, or an empty text. */
   readonly ids?: readonly string[];
-  /** From the nearest "From" line above. It helps the teacher to find the mail, and decides nothing. */
+  /** Of the mail. It helps the teacher to find the mail, and decides nothing. */
   readonly sender?: string;
 };
 
@@ -88,23 +86,16 @@ const BEFORE_ROUTE = new RegExp(
   String.raw`^(?:(?!=\n)[^\s,"<>]|${WRAP}(?![> \t]|[^\s=]*https?://))*$`,
 );
 const URL_LENGTH_MAX = 2_000;
-const SENDER = /^(?:(?:From|Von|De|发件人) ?[:：]|From (?=\S+@\S+(?: \w{3} .*)?$))(.*)/;
-const BASE64 = /^content-transfer-encoding:\s*base64/i;
 const HAS_TEXT = /[\p{L}\p{N}]/u;
 
-/** How a ZIP archive, such as .xlsx, and Office's older files, such as .xls and .msg, begin. */
-const CONTAINERS = new Set(['80,75,3,4', '208,207,17,224']);
-
-/** Throws FileError. */
-export function decodeClassList(bytes: Uint8Array): string {
-  if (CONTAINERS.has(bytes.subarray(0, 4).join(','))) throw new FileError('file', t().officeFile);
-  return decodeText(bytes);
+export async function readClassList(text: string): Promise<ClassList> {
+  const lines = linesOf(text);
+  return readTable(lines) ?? (await readText(lines));
 }
 
-export function readClassList(given: string): ClassList {
+function linesOf(text: string): string[] {
   // Chat programs add invisible places to break a line.
-  const lines = given.replaceAll(/[\u00ad\u200b\u2060\ufeff]/g, '').split(/\r\n?|\n/);
-  return readTable(lines) ?? readText(lines);
+  return text.replaceAll(/[\u00ad\u200b\u2060\ufeff]/g, '').split(/\r\n?|\n/);
 }
 
 function readTable(lines: readonly string[]): ClassList | null {
@@ -185,25 +176,11 @@ function linksOfRow(cells: readonly string[]): Found[] {
   return [assignment ?? found[0] ?? { line: 1, problem: 'rowWithoutLink' }];
 }
 
-function readText(lines: readonly string[]): ClassList {
-  const mails: { at: number; sender: string }[] = [];
-  let isInHeader = false;
-  for (const [at, line] of lines.entries()) {
-    const sender = SENDER.exec(line)?.[1]?.trim();
-    // In a mailbox file, a mail has both a "From " line and a "From:" header.
-    if (sender !== undefined)
-      mails.push({ at: (isInHeader ? mails.pop()?.at : null) ?? at, sender });
-    if (sender !== undefined || line === '') isInHeader = line.startsWith('From ');
-  }
+async function readText(lines: readonly string[]): Promise<ClassList> {
+  const mails = mailsIn(lines);
   const beforeMails = lines.slice(0, mails[0]?.at);
   const { found, usedLines } = linksIn(beforeMails.join('\n'));
-  const inMails = mails.flatMap(({ at, sender }, index) =>
-    linksOfMail(lines.slice(at, mails[index + 1]?.at)).map((link) => ({
-      ...link,
-      line: at + link.line,
-      sender,
-    })),
-  );
+  const inMails = (await Promise.all(mails.map(entriesOfMail))).flat();
   return {
     nameColumns: [],
     entries: [...found, ...inMails],
@@ -211,6 +188,28 @@ function readText(lines: readonly string[]): ClassList {
     hasOnlyUrls:
       found.some(isSubmission) && !lines.some((line) => /(?<!\S)(?!https?:)\S/i.test(line)),
   };
+}
+
+async function entriesOfMail(mail: Mail): Promise<Entry[]> {
+  const { at, lines } = mail;
+  const inLines = linksOfMail(lines).map((link) => ({ ...link, line: at + link.line }));
+  if (!mail.isMime) return inLines.map((link) => ({ ...link, sender: mail.sender }));
+  const { sender, bodies, attachments } = await decoded(mail);
+  const codesIn = (text: string) =>
+    new Set(linksOfMail(linesOf(text)).flatMap(({ code }) => code ?? []));
+  const body = greatest(bodies.filter(Boolean), (text) => codesIn(text).size) ?? '';
+  const texts = [body, ...attachments.filter((text) => codesIn(text).size > 0)];
+  // A decoded text has no lines in the file, so its links are at the mail's first.
+  const inMail = linksOfMail(linesOf(texts.join('\n\n'))).map((link) => ({
+    ...link,
+    line: at + 1,
+    sender,
+  }));
+  // Links that were pasted after the mail are no part of it.
+  const all: Entry[] = [...inMail, ...inLines.filter(({ code }) => code !== undefined)];
+  return groups(all, ({ code, problem }) => code ?? problem).flatMap(([, same]) =>
+    same.slice(0, 1),
+  );
 }
 
 function linksOfMail(lines: readonly string[]): Found[] {
@@ -255,8 +254,6 @@ function linksIn(text: string): { found: Found[]; usedLines: Set<number> } {
     use(index, hasRoute ? end : index);
     if (!hasRoute) found.push({ line: lineAt(index), problem: 'otherUrl' });
   }
-  for (const [at, line] of text.split('\n').entries())
-    if (BASE64.test(line)) found.push({ line: at + 1, problem: 'base64' });
   // HTML, Markdown and Outlook repeat a link as its own text.
   const distinct = new Map(found.map((one) => [`${one.line} ${one.code ?? one.problem}`, one]));
   return { found: [...distinct.values()].sort((one, other) => one.line - other.line), usedLines };

@@ -8,10 +8,11 @@ import { nameOf, type Place, type Roster, type Student } from './roster';
 const NAME_SHOWN = 80;
 const CLASSMATES_SHOWN = 5;
 
-export function countsOf({ students, unused, repeats, copies }: Roster): string {
+export function countsOf({ students, unused, repeats, copies, homeworks }: Roster): string {
   const links = sum(students, (student) => student.links.length);
   return paragraph([
     t().found(links, students.filter((student) => nameOf(student) !== '').length),
+    ...(homeworks.length > 1 ? [t().severalHomeworks(listed(homeworks.map(inQuotes)))] : []),
     ...(repeats > 0 ? [t().repeats(repeats)] : []),
     ...(copies.length > 0
       ? [t().copies(copies.map((one) => placeOf(one, one.who)).join('; '))]
@@ -49,9 +50,14 @@ export function placeOf({ file, line }: Place, who: string): string {
   return who === '' ? place : t().placeOf(place, oneLine(who.slice(0, NAME_SHOWN)));
 }
 
-/** What the teacher should know before trusting a student's grade. */
-export function notesOf(student: Student, { students, title }: Roster): string[] {
-  const { links, listName, problems, ids } = student;
+/** What the teacher should know before trusting a student's grade for one homework. */
+export function notesOf(
+  student: Student,
+  { students, homeworks }: Roster,
+  homework: string,
+): string[] {
+  const { listName, problems, ids } = student;
+  const links = student.links.filter((link) => link.homework === homework);
   const id = ids.find(Boolean);
   const others = students.filter((other) => other !== student);
   const some = (names: readonly string[]): string =>
@@ -65,12 +71,13 @@ export function notesOf(student: Student, { students, title }: Roster): string[]
       notes.push(t().corrected(inQuotes(submission.correctedFrom)));
     if (sharing.length > 0) notes.push(t().shared(some(sharing.map(nameOf))));
     else if (alsoFits.length > 0) notes.push(t().alsoFits(some(alsoFits)));
-    if (submission.title !== title)
-      notes.push(t().otherHomework(inQuotes(submission.title), inQuotes(title)));
   }
+  const [usual = ''] = homeworks;
+  for (const { homework: other } of student.links)
+    if (other !== usual) notes.push(t().otherHomework(inQuotes(other), inQuotes(usual)));
   if (links.length > 1) notes.push(t().severalLinks(links.length));
   if (problems.some((problem) => problem !== 'rowWithoutLink')) notes.push(t().unusableLink);
-  else if (links.length === 0) notes.push(t().notHandedIn);
+  else if (student.links.length === 0) notes.push(t().notHandedIn);
   if (listName === null && others.some((other) => other.listName !== null))
     notes.push(t().notListed);
   if (id !== undefined && others.some((other) => other.listName === listName))

@@ -8,7 +8,7 @@ describe.each([
 ])('the CSV %s', (_, csv, column) => {
   function cellOf(listName: string) {
     const students = [{ file: '', line: 2, listName, ids: [], links: [], problems: [] }];
-    const roster = { students, files: [], unused: [], repeats: 0, copies: [], title: '' };
+    const roster = { students, files: [], unused: [], repeats: 0, copies: [], homeworks: [] };
     return csvParse(csv(roster, new Map()))[0]?.[column];
   }
 

@@ -1,16 +1,16 @@
 /**
  * Chooses what counts for each student, and writes it as CSV.
  *
- * Of several links, each task takes its best result, since the order of mails says nothing about their time. A link
- * with a different name, or for another homework, counts only for tasks that the student's other links lack.
+ * Each homework is graded on its own. Of a student's links for it, each task takes its best result, since the order of
+ * mails says nothing about their time. A link with a different name counts only if the student has no other.
  */
-import { csvFormatRows, groups, mode, sort } from 'd3';
+import { csvFormatRows, groups, sort } from 'd3';
 import { withoutDirectionControls } from '#i18n/user-text';
 import { paragraph } from '#i18n/words';
 import type { Shortfall } from '../report';
 import { notesOf } from './class-report';
 import type { Task, Work } from './homework-format';
-import { nameOf, type Link, type Roster, type Student } from './roster';
+import { nameOf, type Link, type Roster } from './roster';
 
 export interface Result {
   readonly work: Work;
@@ -33,7 +33,7 @@ export function partsOf({ work, solved, shortfalls }: Result) {
   };
 }
 
-function countedResults({ links }: Student, title: string, results: Results) {
+function countedResults(links: readonly Link[], results: Results) {
   const all = links.flatMap((link) =>
     link.submission.work.map((work, at): Result & { link: Link } => ({
       link,
@@ -44,7 +44,6 @@ function countedResults({ links }: Student, title: string, results: Results) {
     sort(
       ofTask,
       ({ link }) => link.name !== 'different',
-      ({ link }) => link.submission.title === title,
       ({ solved }) => ['no', 'yes'].indexOf(solved),
       (one) => partsOf(one)?.diagnosis === true,
       (one) => partsOf(one)?.repair === true,
@@ -53,77 +52,108 @@ function countedResults({ links }: Student, title: string, results: Results) {
   );
 }
 
-/** A row for each student, with a cell for each task that anybody handed in. */
-export function tableOf(roster: Roster, results: Results) {
-  const submissions = sort(
-    roster.students.flatMap(({ links }) => links.map(({ submission }) => submission)),
-    ({ title }) => title !== roster.title,
+/** The students of one homework, with their links for it. The class's homework also has those who should have handed it in. */
+function studentsOf({ students, homeworks: [usual = ''] }: Roster, homework: string) {
+  return students.flatMap((student) => {
+    const links = student.links.filter((link) => link.homework === homework);
+    const isExpected =
+      homework === usual && (student.listName !== null || student.links.length === 0);
+    return links.length > 0 || isExpected ? { student, links } : [];
+  });
+}
+
+/** A row for each student of one homework, with a cell for each of its tasks. */
+export function tableOf(roster: Roster, results: Results, homework: string) {
+  const students = studentsOf(roster, homework);
+  const tasks = tasksIn(
+    students.flatMap(({ links }) => links.flatMap(({ submission }) => submission.work)),
   );
-  const tasks: Task[] = groups(
-    submissions.flatMap(({ work }) => work),
-    ({ id }) => id,
-  ).flatMap(([, ofTask]) => ofTask.slice(0, 1));
-  const assigned = mode(submissions, ({ work }) => work.length);
-  const rows = roster.students
-    .filter((student) => nameOf(student) !== '')
-    .map((student) => {
-      const counted = countedResults(student, roster.title, results);
+  const rows = students
+    .filter(({ student }) => nameOf(student) !== '')
+    .map(({ student, links }) => {
+      const counted = countedResults(links, results);
       return {
         student,
+        links,
         cells: tasks.map(({ id }) => counted.find(({ work }) => work.id === id)),
         total: counted.filter(({ solved }) => solved === 'yes').length,
-        most: Math.max(counted.length, tasks.length === 0 ? 0 : assigned),
-        notes: notesOf(student, roster),
+        notes: notesOf(student, roster, homework),
       };
     });
   return { tasks, rows };
 }
 
-export function csvByStudent(roster: Roster, results: Results): string {
-  const { tasks, rows } = tableOf(roster, results);
-  const partsIn = (task: Task | undefined) => (task?.kind === 'drill' ? PARTS : []);
+function tasksIn(all: readonly Task[]): Task[] {
+  return groups(all, ({ id }) => id).flatMap(([, ofTask]) => ofTask.slice(0, 1));
+}
+
+export function csvByStudent(
+  roster: Roster,
+  results: Results,
+  homeworks = homeworksOf(roster),
+): string {
+  const tasks = tasksIn(homeworks.flatMap((one) => tableOf(roster, results, one).tasks));
+  const partsIn = (task: Task) => (task.kind === 'drill' ? PARTS : []);
   const titles = tasks.flatMap((task) => [
     task.id,
     ...partsIn(task).map((part) => `${task.id} ${part}`),
   ]);
-  return csv([
-    ['list name', 'link name', ...titles.map(asText), 'total', 'notes'],
-    ...rows.map(({ student: { listName, links }, cells, total, notes }) => [
-      asText(listName ?? ''),
+  const header = ['list name', 'link name', ...titles.map(asText), 'total', 'notes'];
+  return csv(header, homeworks, (homework) =>
+    tableOf(roster, results, homework).rows.map(({ student, links, cells, total, notes }) => [
+      asText(student.listName ?? ''),
       asText([...new Set(links.map(({ submission }) => submission.name))].join(' / ')),
-      ...cells.flatMap((cell, at) => {
+      ...tasks.flatMap((task) => {
+        const cell = cells.find((one) => one?.work.id === task.id);
         const parts = cell === undefined ? null : partsOf(cell);
         return [
           cell?.solved ?? '',
-          ...partsIn(tasks[at]).map((part) => (parts === null ? '' : parts[part] ? 'yes' : 'no')),
+          ...partsIn(task).map((part) => (parts === null ? '' : parts[part] ? 'yes' : 'no')),
         ];
       }),
       String(total),
       asText(paragraph(notes)),
     ]),
-  ]);
+  );
 }
 
-export function csvByTask({ students, title }: Roster, results: Results): string {
-  const rows = students.flatMap((student) => {
-    const name = asText(nameOf(student));
-    if (student.links.length === 0) {
-      const isMissing = student.problems.every((problem) => problem === 'rowWithoutLink');
-      return [[name, '', isMissing ? 'missing' : 'damaged', '', '']];
-    }
-    return countedResults(student, title, results).map(({ link, work, solved }) => [
-      name,
-      asText(work.id),
-      link.name === 'different' ? 'wrong-name' : solved,
-      String(work.attempts),
-      String(work.hints),
-    ]);
-  });
-  return csv([['name', 'task', 'solved', 'attempts', 'hints'], ...rows]);
+export function csvByTask(
+  roster: Roster,
+  results: Results,
+  homeworks = homeworksOf(roster),
+): string {
+  return csv(['name', 'task', 'solved', 'attempts', 'hints'], homeworks, (homework) =>
+    studentsOf(roster, homework).flatMap(({ student, links }) => {
+      const name = asText(nameOf(student));
+      if (links.length === 0) {
+        const isMissing = student.problems.every((problem) => problem === 'rowWithoutLink');
+        return [[name, '', isMissing ? 'missing' : 'damaged', '', '']];
+      }
+      return countedResults(links, results).map(({ link, work, solved }) => [
+        name,
+        asText(work.id),
+        link.name === 'different' ? 'wrong-name' : solved,
+        String(work.attempts),
+        String(work.hints),
+      ]);
+    }),
+  );
 }
 
-function csv(rows: string[][]): string {
-  return `${csvFormatRows(rows)}\n`;
+/** A class without a usable link still has its table. */
+export function homeworksOf({ homeworks }: Roster): readonly string[] {
+  return homeworks.length === 0 ? [''] : homeworks;
+}
+
+/** Only with several homeworks does a last column say which one a row is for. */
+function csv(
+  header: string[],
+  homeworks: readonly string[],
+  rowsOf: (homework: string) => string[][],
+): string {
+  const ended = (row: string[], last: string) => (homeworks.length > 1 ? [...row, last] : row);
+  const rows = homeworks.flatMap((one) => rowsOf(one).map((row) => ended(row, asText(one))));
+  return `${csvFormatRows([ended(header, 'homework'), ...rows])}\n`;
 }
 
 const FORMULA = /^\s*[=+\-@＝＋－＠]/;

@@ -5,8 +5,12 @@ import { countsOf } from './class-report';
 import { nameOf, rosterOf } from './roster';
 
 const linkOf = (name: string) => submissionLink(name, drillWork(name));
-const rosterIn = (...texts: string[]) =>
-  rosterOf(texts.map((text, at) => ({ file: `${at}.csv`, ...readClassList(text) })));
+const rosterIn = async (...texts: string[]) =>
+  rosterOf(
+    await Promise.all(
+      texts.map(async (text, at) => ({ file: `${at}.csv`, ...(await readClassList(text)) })),
+    ),
+  );
 const SPELLINGS = ['Ada Byron', 'Byron Ada', 'Ada K. Byron', 'A. Byron'];
 
 test.each(['Email', 'SIS User ID', 'Student number', 'Username'])(

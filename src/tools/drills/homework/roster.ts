@@ -5,8 +5,10 @@
  * "Yang Li" and "Li Yang" stay two, because a row too many does less harm than a missing one. A link outside a
  * table joins the listed student whom it alone fits best.
  */
-import { greatest, group } from 'd3';
+import { greatest, groups, sort } from 'd3';
 import { LinkError } from '#files/share-code';
+import { freeTitle } from '#files/title';
+import t from '#texts/class-report';
 import type { ClassList, Entry, Problem } from './class-list';
 import { readSubmission, type Submission } from './homework-format';
 import { FIT, fitOf, haveOtherAccents, spellingsOf, type Spellings } from './names';
@@ -26,6 +28,8 @@ interface Unused extends Place {
 export interface Link extends Place {
   readonly code: string;
   readonly submission: Submission;
+  /** One of the roster's `homeworks`. */
+  homework: string;
   /** It is `different` too if it fits only in part, and a classmate better, or if a classmate whom it fits has handed it in. */
   name: 'fits' | 'partial' | 'ambiguous' | 'different';
   /** The classmates whom its name fits at least as well. */
@@ -53,8 +57,8 @@ export interface Roster {
   readonly repeats: number;
   /** Those of them that somebody else may have sent. */
   readonly copies: readonly Omit<Unused, 'problem'>[];
-  /** The title of the homework that most links are for. */
-  readonly title: string;
+  /** The distinct title of each homework that was handed in. The one with the most links is first, and is the class's. */
+  readonly homeworks: readonly string[];
 }
 
 type Person = Student & {
@@ -125,13 +129,12 @@ export async function rosterOf(lists: readonly (ClassList & { file: string })[])
     const isNewSender = who === '' || sent.size < sent.add(who + code).size;
     if (isRepeat && row === undefined && isNewSender) copies.push({ ...place, who });
     if (isRepeat) repeats += 1;
-    else student.links.push({ ...place, ...match, code, submission: read });
+    else student.links.push({ ...place, ...match, code, submission: read, homework: '' });
   }
   const links = [...students].flatMap((student) => student.links);
   const owned = new Set(links.filter(({ name }) => name === 'fits').map(({ code }) => code));
   for (const link of links)
     if (link.name !== 'fits' && owned.has(link.code)) link.name = 'different';
-  const titles = group(links, ({ submission }) => submission.title);
   return {
     files: lists.map(({ file, nameColumns, ignoredLines, entries }) => ({
       file,
@@ -148,8 +151,23 @@ export async function rosterOf(lists: readonly (ClassList & { file: string })[])
     ),
     repeats,
     copies,
-    title: greatest(titles, ([, its]) => its.length)?.[0] ?? '',
+    homeworks: groupByHomework(links),
   };
+}
+
+/** Gives each link its homework, and returns them all. A link does not name its homework, so its title and tasks decide. */
+function groupByHomework(links: readonly Link[]): string[] {
+  const all = groups(links, ({ submission: { title, work } }) =>
+    JSON.stringify([title, work.map(({ id }) => id).toSorted()]),
+  );
+  const titles = new Set<string>();
+  for (const [, its] of sort(all, ([, { length }]) => -length)) {
+    const given = its[0]?.submission.title ?? '';
+    const title = freeTitle(given === '' && all.length > 1 ? t().untitled : given, titles);
+    titles.add(title);
+    for (const link of its) link.homework = title;
+  }
+  return [...titles];
 }
 
 /** A form can give every row the same id, such as "anonymous". */

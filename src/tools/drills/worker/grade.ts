@@ -2,7 +2,6 @@
 import { drillById } from '../content/drills';
 import drillTexts from '#texts/drill-texts';
 import type { Command } from '#core/command';
-import { readClassList } from '../homework/class-list';
 import type { Result, Results } from '../homework/grades';
 import { rosterOf, type Link, type Roster } from '../homework/roster';
 import {
@@ -26,7 +25,7 @@ import type { Scenarios } from '#worker/scenarios/scenarios';
 import { scenarioRun } from '#worker/storage/run';
 import { isPauseDue, pause, withoutPauses } from '#worker/tasks/long-task';
 import { checkCommand } from '#worker/validation/check-input';
-import { notFound, wrongInput } from '#worker/validation/rejection';
+import { loaded, notFound, wrongInput } from '#worker/validation/rejection';
 import type { GradedSubmission, GradedWork, Source } from './protocol';
 import { judgedAttempt } from './replay-attempt';
 
@@ -54,7 +53,11 @@ export async function readClass(sources: readonly Source[]): Promise<Roster> {
   const { submissions, classCharacters } = HOMEWORK_LIMITS;
   const tooMany = () => wrongInput('links', () => t().tooManyLinks(submissions));
   if (sources.some(({ text }) => text.length > classCharacters)) throw tooMany();
-  const lists = sources.map(({ file, text }) => ({ file, ...readClassList(text) }));
+  // Drills and a student's homework do not need the reader of mails.
+  const { readClassList } = await loaded(import('../homework/class-list'));
+  const lists = await Promise.all(
+    sources.map(async ({ file, text }) => ({ file, ...(await readClassList(text)) })),
+  );
   const entries = lists.flatMap((list) => list.entries);
   const codes = new Set(entries.flatMap(({ code }) => code ?? []));
   if (codes.size > submissions || entries.length > PROBLEMS_PER_SUBMISSION * submissions)

@@ -6,14 +6,26 @@
   import { inQuotes, paragraph } from '#i18n/words';
   import { drillById } from '../../content/drills';
   import drillTexts from '#texts/drill-texts';
-  import { csvByStudent, csvByTask, tableOf, type Results } from '../../homework/grades';
+  import {
+    csvByStudent,
+    csvByTask,
+    homeworksOf,
+    tableOf,
+    type Results,
+  } from '../../homework/grades';
   import type { Roster } from '../../homework/roster';
   import t from '#texts/grade-page';
   import ResultMarks from './ResultMarks.svelte';
 
-  /** A class's grades, with a row for each student. Other results need a new instance. */
-  const { roster, results }: { roster: Roster; results: Results } = $props();
-  const { tasks, rows } = $derived(tableOf(roster, results));
+  /** A class's grades for one homework, with a row for each student. Other results need a new instance. */
+  interface Props {
+    readonly roster: Roster;
+    readonly results: Results;
+    readonly homework: string;
+  }
+  const { roster, results, homework }: Props = $props();
+  const heading = $derived(homework === '' ? t().grades : t().gradesOf(inQuotes(homework)));
+  const { tasks, rows } = $derived(tableOf(roster, results, homework));
   const hasList = $derived(rows.some(({ student }) => student.listName !== null));
   const challenges = untrack(() => [...results.values()])
     .flat()
@@ -30,13 +42,13 @@
 
   function download(name: string, csv: typeof csvByTask): void {
     // Without a byte order mark, Excel misreads names that are not ASCII.
-    saveFile(name, new Blob(['\ufeff', csv(roster, results)], { type: 'text/csv' }));
+    saveFile(name, new Blob(['\ufeff', csv(roster, results, [homework])], { type: 'text/csv' }));
   }
 </script>
 
 <section class="stack" {@attach lessons.load}>
   <div class="inline spread">
-    <h2>{roster.title === '' ? t().grades : t().gradesOf(inQuotes(roster.title))}</h2>
+    <h2>{heading}</h2>
     <div class="inline">
       <button
         type="button"
@@ -57,10 +69,10 @@
       </button>
     </div>
   </div>
-  <p class="fine">{t().legend}</p>
+  {#if homework === homeworksOf(roster)[0]}<p class="fine">{t().legend}</p>{/if}
   <!-- A pane that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="card scroller" role="group" aria-label={t().grades} tabindex="0">
+  <div class="card scroller" role="group" aria-label={heading} tabindex="0">
     <table>
       <thead>
         <tr>
@@ -71,9 +83,9 @@
         </tr>
       </thead>
       <tbody>
-        {#each rows as { student, cells, total, most, notes } (student)}
-          {#snippet links()}
-            {#each student.links as { code, submission } (code)}
+        {#each rows as { student, links, cells, total, notes } (student)}
+          {#snippet names()}
+            {#each links as { code, submission } (code)}
               <a href="#/submission/{code}">{submission.name}</a>
             {/each}
             {#if notes.length > 0}<p>{paragraph(notes)}</p>{/if}
@@ -81,11 +93,11 @@
           <tr>
             {#if hasList}
               <th scope="row" class="name">{student.listName ?? '–'}</th>
-              <td class="name" class:flagged={notes.length > 0}>{@render links()}</td>
+              <td class="name" class:flagged={notes.length > 0}>{@render names()}</td>
             {:else}
-              <th scope="row" class="name" class:flagged={notes.length > 0}>{@render links()}</th>
+              <th scope="row" class="name" class:flagged={notes.length > 0}>{@render names()}</th>
             {/if}
-            <td class="count"><b>{total}</b> / {most}</td>
+            <td class="count"><b>{total}</b> / {tasks.length}</td>
             {#each cells as result, at (at)}
               <td class="result" class:solved={result?.solved === 'yes'}>
                 {#if result === undefined}–{:else}<ResultMarks {result} />{/if}

@@ -3,6 +3,7 @@
   import { getRunContext } from '#app/run/context';
   import { contentTitle } from '#app/ui/routes/content-pages';
   import { countsOf, filesOf, placeOf, unusedByProblem } from '../../homework/class-report';
+  import { homeworksOf } from '../../homework/grades';
   import classReport from '#texts/class-report';
   import type { Source } from '../../worker/protocol';
   import { classGrading } from './class-grading.svelte';
@@ -126,7 +127,13 @@
         {/each}
       </div>
     </section>
-    {#if results !== null}<GradeTable {roster} {results} />{/if}
+    {#if results !== null}
+      {#each homeworksOf(roster) as title (title)}<GradeTable
+          {roster}
+          {results}
+          homework={title}
+        />{/each}
+    {/if}
   {/if}
   <p class="muted">{homework().trust}</p>
 </div>

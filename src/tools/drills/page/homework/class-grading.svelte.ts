@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Session } from '#app/run/session.svelte.ts';
 import { FileError } from '#files/file-error';
-import { decodeClassList } from '../../homework/class-list';
+import { decodeClassList } from '../../homework/decode-class-list';
 import type { Results } from '../../homework/grades';
 import { HOMEWORK_LIMITS } from '../../homework/homework-format';
 import type { Roster } from '../../homework/roster';
