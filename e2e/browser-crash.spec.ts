@@ -42,3 +42,32 @@ test('killing the browser right after “Solved” keeps the homework @rest', as
     }
   }
 });
+
+test('killing the browser as a goal is met keeps the goal, and the sandbox that followed an undo @rest', async ({
+  browserName,
+  baseURL,
+  launchOptions,
+}, info) => {
+  test.skip(browserName !== 'chromium', 'starts Chromium itself, to be able to kill it');
+  for (const isFirstVisit of [true, false]) {
+    const browser = await startBrowserProcess(info.outputPath('profile'), launchOptions);
+    try {
+      const { page } = await browser.open(`${baseURL ?? ''}#/sandbox`);
+      await page.setViewportSize({ width: 1280, height: 800 });
+      const button = (name: string | RegExp) => page.getByRole('button', { name });
+      if (isFirstVisit) {
+        await button('Pause broker 3').click();
+        await button(/^Undo: /).click();
+        await button('Crash broker 2').click();
+        await page.waitForFunction(() =>
+          document.querySelector('[aria-label="Goal met: Stall the watermark"]'),
+        );
+      } else {
+        await expect(button('Restart broker 2')).toBeVisible();
+        await expect(button('Goal met: Stall the watermark')).toBeVisible();
+      }
+    } finally {
+      await browser.kill();
+    }
+  }
+});

@@ -18,14 +18,21 @@ test('a teacher grades files, opens a submission and comes back to the table @re
   );
 
   const late = await submissionLink('D. Late', { ...drillWork('D. Late'), inputs: [] });
-  await page.getByRole('main').evaluate((main, text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], 'late.txt'));
-    dataTransfer.items.add(new File(['PK\u0003\u0004'], 'class.xlsx'));
-    main.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-  }, late);
+  await page.getByRole('main').evaluate(
+    (main, text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], 'late.eml'));
+      dataTransfer.items.add(new File(['PK\u0003\u0004'], 'class.xlsx'));
+      main.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    `From: Dana\nContent-Transfer-Encoding: base64\n\n${btoa(late)}\n`,
+  );
   await expect(page.getByRole('main').getByRole('alert')).toContainText(/class\.xlsx.*as CSV/);
-  const dana = page.getByRole('row', { name: /^Dana Late/ });
+  // The late link has other tasks than the class's.
+  const other = page.getByRole('group', { name: 'Grades for “Week 1 (2)”' });
+  const dana = other.getByRole('row', { name: /^Dana Late/ });
+  const usual = page.getByRole('group', { name: 'Grades for “Week 1”' });
+  await expect(usual.getByRole('row', { name: /^Ada Byron/ })).toContainText('1 / 1');
   await expect(dana).toContainText(/✓\s+Diagnosis\s*✗\s+Repair/);
   expect(await violationsInBothThemes(page)).toEqual([]);
 
@@ -33,9 +40,9 @@ test('a teacher grades files, opens a submission and comes back to the table @re
   await expect(page.getByRole('main')).toContainText('The diagnosis is right, but');
   await goBack(page);
   const saved = await savedFile(page, () =>
-    page.getByRole('button', { name: 'Download this table' }).click(),
+    page.getByRole('button', { name: 'Download this table' }).last().click(),
   );
-  expect(saved).toContain('Dana Late,D. Late,,no,yes,no,0,');
+  expect(saved).toContain('Dana Late,D. Late,no,yes,no,0,');
 
   await page.setViewportSize({ width: 360, height: 740 });
   await expect
@@ -44,8 +51,10 @@ test('a teacher grades files, opens a submission and comes back to the table @re
   expect(await violations(page)).toEqual([]);
 
   await page.reload();
-  await page.getByRole('button', { name: 'Remove late.txt' }).click();
-  await expect(dana).toContainText('Nothing was handed in');
+  await page.getByRole('button', { name: 'Remove late.eml' }).click();
+  await expect(usual.getByRole('row', { name: /^Dana Late/ })).toContainText(
+    'Nothing was handed in',
+  );
   await page.getByRole('button', { name: 'Clear' }).click();
   await expect(understood).toBeHidden();
 });

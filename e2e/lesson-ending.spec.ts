@@ -1,3 +1,4 @@
+import { boxOf } from './box-of';
 import { violationsInBothThemes } from './axe';
 import { savedFile } from './saved-file';
 import { sharedLink } from './shared-link';
@@ -122,4 +123,21 @@ test('a MiniKafka lesson ends on its takeaway, and then gets a challenge', async
   await expect(page.getByTestId('checklist')).toContainText('The high watermark is 1');
   await page.getByRole('button', { name: 'fetch_followers_once()' }).click();
   await expect(page.getByTestId('conclusion')).toContainText('Solved');
+});
+
+test('dragging the playhead through a lesson does not finish it @rest', async ({
+  page,
+  simulator,
+}) => {
+  await simulator.open('#/kafka/how-a-record-is-committed/0');
+  const { x, y, width, height } = await boxOf(simulator.timeline);
+  await page.mouse.move(x + 1, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width + 20, y + height / 2, { steps: 100 });
+  await page.mouse.up();
+  await expect(simulator.caption.getByRole('button', { name: 'Try it' })).toBeVisible();
+  await simulator.open('#/recap');
+  await expect(page.getByTestId('recap-lessons').locator('> *').nth(1)).toContainText(
+    'Not finished',
+  );
 });

@@ -143,17 +143,16 @@ test.each([
     `Bo,${await linkOf('Bo')}`,
     `Di,${await linkOf('Di')}`,
   ].join('\n');
-  const { rows, verdicts } = await grade(input);
+  const { rows, verdicts, stderr } = await grade(input);
   expect(rows.map((row) => [row.homework, row['list name'], row.total].join(' '))).toEqual([
-    'Week 1 Cy 0',
+    `${shown} Cy 1`,
     'Week 1 Ada 1',
+    `${shown} Ada 1`,
     'Week 1 Bo 0',
     'Week 1 Di 0',
-    `${shown} Cy 1`,
-    `${shown} Ada 1`,
   ]);
-  expect(rows[0]?.notes).toBe(`A link is for “${shown}”, not “Week 1”.`);
-  expect(verdicts.join(', ')).toBe('Cy: missing, Ada: yes, Bo: no, Di: no, Cy: yes, Ada: yes');
+  expect(stderr).toContain(`(Cy): A link is for “${shown}”, not “Week 1”.`);
+  expect(verdicts.join(', ')).toBe('Cy: yes, Ada: yes, Ada: yes, Bo: no, Di: no');
 });
 
 test('a corrected name is graded with its first variants, and noted', async () => {

@@ -88,8 +88,8 @@ function reportOf(roster: Roster): string[] {
     ...filesOf(roster),
     ...roster.unused.map((one) => `${placeOf(one, one.who)}: ${classReport()[one.problem]}`),
     ...roster.students.flatMap((student) => {
-      const handedIn = new Set(student.links.map(({ homework }) => homework));
-      const notes = [...new Set([...handedIn].flatMap((one) => notesOf(student, roster, one)))];
+      const all = student.links.length > 0 ? roster.homeworks : [];
+      const notes = [...new Set(all.flatMap((homework) => notesOf(student, roster, homework)))];
       return notes.length > 0 ? `${placeOf(student, nameOf(student))}: ${notes.join(' ')}` : [];
     }),
   ];

@@ -74,7 +74,8 @@ export function notesOf(
   }
   const [usual = ''] = homeworks;
   for (const { homework: other } of student.links)
-    if (other !== usual) notes.push(t().otherHomework(inQuotes(other), inQuotes(usual)));
+    if (homework === usual && other !== usual)
+      notes.push(t().otherHomework(inQuotes(other), inQuotes(usual)));
   if (links.length > 1) notes.push(t().severalLinks(links.length));
   if (problems.some((problem) => problem !== 'rowWithoutLink')) notes.push(t().unusableLink);
   else if (student.links.length === 0) notes.push(t().notHandedIn);

@@ -52,39 +52,48 @@ function countedResults(links: readonly Link[], results: Results) {
   );
 }
 
-/** The students of one homework, with their links for it. The class's homework also has those who should have handed it in. */
-function studentsOf({ students, homeworks: [usual = ''] }: Roster, homework: string) {
+/**
+ * A row for each student and each of these homeworks that they have handed in. The class's homework also has one for
+ * whoever should have handed it in, and would otherwise have none.
+ */
+function rowsOf({ students, homeworks: [usual = ''] }: Roster, homeworks: readonly string[]) {
   return students.flatMap((student) => {
-    const links = student.links.filter((link) => link.homework === homework);
-    const isExpected =
-      homework === usual && (student.listName !== null || student.links.length === 0);
-    return links.length > 0 || isExpected ? { student, links } : [];
+    const rows = homeworks.map((homework) => ({
+      student,
+      homework,
+      links: student.links.filter((link) => link.homework === homework),
+    }));
+    const handedIn = rows.filter(({ links }) => links.length > 0);
+    const isExpected = student.listName !== null || student.links.length === 0;
+    return handedIn.length === 0 && isExpected
+      ? rows.filter(({ homework }) => homework === usual)
+      : handedIn;
   });
 }
 
-/** A row for each student of one homework, with a cell for each of its tasks. */
-export function tableOf(roster: Roster, results: Results, homework: string) {
-  const students = studentsOf(roster, homework);
-  const tasks = tasksIn(
-    students.flatMap(({ links }) => links.flatMap(({ submission }) => submission.work)),
+/** The rows of some homeworks, with a cell for each of their tasks. A row's total counts only its own homework. */
+export function tableOf(roster: Roster, results: Results, homeworks: readonly string[]) {
+  const all = rowsOf(roster, homeworks);
+  const links = sort(
+    all.flatMap((row) => row.links),
+    ({ homework }) => homeworks.indexOf(homework),
   );
-  const rows = students
+  const tasks: Task[] = groups(
+    links.flatMap(({ submission }) => submission.work),
+    ({ id }) => id,
+  ).flatMap(([, ofTask]) => ofTask.slice(0, 1));
+  const rows = all
     .filter(({ student }) => nameOf(student) !== '')
-    .map(({ student, links }) => {
-      const counted = countedResults(links, results);
+    .map((row) => {
+      const counted = countedResults(row.links, results);
       return {
-        student,
-        links,
+        ...row,
         cells: tasks.map(({ id }) => counted.find(({ work }) => work.id === id)),
         total: counted.filter(({ solved }) => solved === 'yes').length,
-        notes: notesOf(student, roster, homework),
+        notes: notesOf(row.student, roster, row.homework),
       };
     });
   return { tasks, rows };
-}
-
-function tasksIn(all: readonly Task[]): Task[] {
-  return groups(all, ({ id }) => id).flatMap(([, ofTask]) => ofTask.slice(0, 1));
 }
 
 export function csvByStudent(
@@ -92,29 +101,29 @@ export function csvByStudent(
   results: Results,
   homeworks = homeworksOf(roster),
 ): string {
-  const tasks = tasksIn(homeworks.flatMap((one) => tableOf(roster, results, one).tasks));
-  const partsIn = (task: Task) => (task.kind === 'drill' ? PARTS : []);
+  const { tasks, rows } = tableOf(roster, results, homeworks);
+  const partsIn = (task: Task | undefined) => (task?.kind === 'drill' ? PARTS : []);
   const titles = tasks.flatMap((task) => [
     task.id,
     ...partsIn(task).map((part) => `${task.id} ${part}`),
   ]);
-  const header = ['list name', 'link name', ...titles.map(asText), 'total', 'notes'];
-  return csv(header, homeworks, (homework) =>
-    tableOf(roster, results, homework).rows.map(({ student, links, cells, total, notes }) => [
-      asText(student.listName ?? ''),
+  return csv(homeworks, [
+    ['list name', 'link name', ...titles.map(asText), 'total', 'notes', 'homework'],
+    ...rows.map(({ student: { listName }, homework, links, cells, total, notes }) => [
+      asText(listName ?? ''),
       asText([...new Set(links.map(({ submission }) => submission.name))].join(' / ')),
-      ...tasks.flatMap((task) => {
-        const cell = cells.find((one) => one?.work.id === task.id);
+      ...cells.flatMap((cell, at) => {
         const parts = cell === undefined ? null : partsOf(cell);
         return [
           cell?.solved ?? '',
-          ...partsIn(task).map((part) => (parts === null ? '' : parts[part] ? 'yes' : 'no')),
+          ...partsIn(tasks[at]).map((part) => (parts === null ? '' : parts[part] ? 'yes' : 'no')),
         ];
       }),
       String(total),
       asText(paragraph(notes)),
+      asText(homework),
     ]),
-  );
+  ]);
 }
 
 export function csvByTask(
@@ -122,22 +131,22 @@ export function csvByTask(
   results: Results,
   homeworks = homeworksOf(roster),
 ): string {
-  return csv(['name', 'task', 'solved', 'attempts', 'hints'], homeworks, (homework) =>
-    studentsOf(roster, homework).flatMap(({ student, links }) => {
-      const name = asText(nameOf(student));
-      if (links.length === 0) {
-        const isMissing = student.problems.every((problem) => problem === 'rowWithoutLink');
-        return [[name, '', isMissing ? 'missing' : 'damaged', '', '']];
-      }
-      return countedResults(links, results).map(({ link, work, solved }) => [
-        name,
-        asText(work.id),
-        link.name === 'different' ? 'wrong-name' : solved,
-        String(work.attempts),
-        String(work.hints),
-      ]);
-    }),
-  );
+  const rows = rowsOf(roster, homeworks).flatMap(({ student, homework, links }) => {
+    const name = asText(nameOf(student));
+    if (links.length === 0) {
+      const isMissing = student.problems.every((problem) => problem === 'rowWithoutLink');
+      return [[name, '', isMissing ? 'missing' : 'damaged', '', '', asText(homework)]];
+    }
+    return countedResults(links, results).map(({ link, work, solved }) => [
+      name,
+      asText(work.id),
+      link.name === 'different' ? 'wrong-name' : solved,
+      String(work.attempts),
+      String(work.hints),
+      asText(homework),
+    ]);
+  });
+  return csv(homeworks, [['name', 'task', 'solved', 'attempts', 'hints', 'homework'], ...rows]);
 }
 
 /** A class without a usable link still has its table. */
@@ -145,15 +154,9 @@ export function homeworksOf({ homeworks }: Roster): readonly string[] {
   return homeworks.length === 0 ? [''] : homeworks;
 }
 
-/** Only with several homeworks does a last column say which one a row is for. */
-function csv(
-  header: string[],
-  homeworks: readonly string[],
-  rowsOf: (homework: string) => string[][],
-): string {
-  const ended = (row: string[], last: string) => (homeworks.length > 1 ? [...row, last] : row);
-  const rows = homeworks.flatMap((one) => rowsOf(one).map((row) => ended(row, asText(one))));
-  return `${csvFormatRows([ended(header, 'homework'), ...rows])}\n`;
+/** The last column names a row's homework, and is left out if there is only one. */
+function csv(homeworks: readonly string[], rows: string[][]): string {
+  return `${csvFormatRows(homeworks.length > 1 ? rows : rows.map((row) => row.slice(0, -1)))}\n`;
 }
 
 const FORMULA = /^\s*[=+\-@＝＋－＠]/;

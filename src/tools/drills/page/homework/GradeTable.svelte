@@ -25,7 +25,7 @@
   }
   const { roster, results, homework }: Props = $props();
   const heading = $derived(homework === '' ? t().grades : t().gradesOf(inQuotes(homework)));
-  const { tasks, rows } = $derived(tableOf(roster, results, homework));
+  const { tasks, rows } = $derived(tableOf(roster, results, [homework]));
   const hasList = $derived(rows.some(({ student }) => student.listName !== null));
   const challenges = untrack(() => [...results.values()])
     .flat()

@@ -3,6 +3,7 @@
   import { HOMEWORK_LIMITS } from '../../homework/homework-format';
   import { getRunContext } from '#app/run/context';
   import type { ActiveExercise } from '#app/run/active-exercise.svelte.ts';
+  import { contentTitle } from '#app/ui/routes/content-pages';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { inQuotes } from '#i18n/words';
   import t from '#texts/homework';
@@ -75,13 +76,19 @@
   }
 </script>
 
-<p data-testid="homework-banner" {@attach countHints} {@attach beginAttempt} {@attach saveAttempt}>
+<aside
+  aria-label={contentTitle('homework')}
+  data-testid="homework-banner"
+  {@attach countHints}
+  {@attach beginAttempt}
+  {@attach saveAttempt}
+>
   <span role="status">{status}</span>
   <a href="#/homework/{students[0]?.code}">{t().back}</a>
-</p>
+</aside>
 
 <style>
-  p {
+  aside {
     padding: var(--space-1) var(--space-4);
     border-bottom: 1px solid var(--line);
     background: var(--isr);
