@@ -18,7 +18,7 @@ async function storeRun(
   });
   await expect(page).toHaveURL(/run-\w+/);
   await simulator.idle();
-  const runId = /run-\w+/.exec(page.url())?.[0] ?? '';
+  const runId = /run-[\w-]+/.exec(page.url())?.[0] ?? '';
   const readAndWrite = (puts: readonly (readonly [string, string])[]) =>
     page.evaluate(
       ([key, entries]) =>

@@ -129,6 +129,10 @@ describe('a saved mail', () => {
       ]);
     });
 
+    test('is read with spaces after its lines', async () => {
+      expect(await codesIn(mail.replaceAll('\n', '  \n'))).toEqual([A]);
+    });
+
     test('does not hide a link that is pasted after it', async () => {
       expect(await codesIn(`${mail}\n${b}`)).toEqual([A, B]);
     });

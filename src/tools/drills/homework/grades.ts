@@ -126,11 +126,8 @@ export function csvByStudent(
   ]);
 }
 
-export function csvByTask(
-  roster: Roster,
-  results: Results,
-  homeworks = homeworksOf(roster),
-): string {
+export function csvByTask(roster: Roster, results: Results): string {
+  const homeworks = homeworksOf(roster);
   const rows = rowsOf(roster, homeworks).flatMap(({ student, homework, links }) => {
     const name = asText(nameOf(student));
     if (links.length === 0) {

@@ -15,7 +15,9 @@ export interface Mail {
 }
 
 /** Each mail reaches up to the next. Whatever comes before the first is none. */
-export function mailsIn(lines: readonly string[]): Mail[] {
+export function mailsIn(given: readonly string[]): Mail[] {
+  // A space that was added after the "=" of a soft line break would keep the library from joining the lines.
+  const lines = given.map((line) => line.trimEnd());
   const starts: Omit<Mail, 'lines'>[] = [];
   for (let at = 0, free = 0; at < lines.length; at += 1) {
     const sender = senderIn(lines[at]);

@@ -21,6 +21,7 @@ test.each([
 ] as const)('homework of version %i is done and graded in terminal %s', (version, terminal) => {
   const homework = { format: `isrscope-homework/${version}`, title: '', tasks: [] } as const;
   const student = new Student('z1.a.b');
-  expect(student.drill(homework, 'paged-again', 'Bo').attempt.terminal).toBe(terminal);
-  expect(terminalOf(student.submission(homework, 'Bo'))).toBe(terminal);
+  student.changeName('Bo');
+  expect(student.drill(homework, 'paged-again').attempt.terminal).toBe(terminal);
+  expect(terminalOf(student.submission(homework))).toBe(terminal);
 });

@@ -24,6 +24,8 @@
     readonly homework: string;
   }
   const { roster, results, homework }: Props = $props();
+  /** The first table also has the legend, and the CSV by task of every homework. */
+  const isFirst = $derived(homework === homeworksOf(roster)[0]);
   const heading = $derived(homework === '' ? t().grades : t().gradesOf(inQuotes(homework)));
   const { tasks, rows } = $derived(tableOf(roster, results, [homework]));
   const hasList = $derived(rows.some(({ student }) => student.listName !== null));
@@ -40,9 +42,9 @@
     return lessons.value?.find((lesson) => lesson.id === id)?.title ?? id;
   }
 
-  function download(name: string, csv: typeof csvByTask): void {
+  function download(name: string, csv: string): void {
     // Without a byte order mark, Excel misreads names that are not ASCII.
-    saveFile(name, new Blob(['\ufeff', csv(roster, results, [homework])], { type: 'text/csv' }));
+    saveFile(name, new Blob(['\ufeff', csv], { type: 'text/csv' }));
   }
 </script>
 
@@ -54,22 +56,22 @@
         type="button"
         class="primary"
         onclick={() => {
-          download('grades-by-student.csv', csvByStudent);
+          download('grades-by-student.csv', csvByStudent(roster, results, [homework]));
         }}
       >
         {t().downloadByStudent}
       </button>
-      <button
-        type="button"
-        onclick={() => {
-          download('grades.csv', csvByTask);
-        }}
-      >
-        {t().downloadByTask}
-      </button>
+      {#if isFirst}<button
+          type="button"
+          onclick={() => {
+            download('grades.csv', csvByTask(roster, results));
+          }}
+        >
+          {t().downloadByTask}
+        </button>{/if}
     </div>
   </div>
-  {#if homework === homeworksOf(roster)[0]}<p class="fine">{t().legend}</p>{/if}
+  {#if isFirst}<p class="fine">{t().legend}</p>{/if}
   <!-- A pane that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="card scroller" role="group" aria-label={heading} tabindex="0">
