@@ -26,10 +26,7 @@ export async function lastSandboxId(
   { isCluster, otherwise }: { isCluster: boolean; otherwise: string | null },
 ): Promise<string | undefined> {
   const key = SANDBOX_KEYS[isCluster ? 1 : 0];
-  const last =
-    repository.unstoredSandboxes.get(key) ??
-    (await repository.store?.lastOpened(key).catch(() => null)) ??
-    otherwise;
+  const last = (await repository.store?.lastOpened(key).catch(() => null)) ?? otherwise;
   await repository.refresh();
   return repository.summaries().find(({ runId, problem }) => runId === last && problem === null)
     ?.runId;

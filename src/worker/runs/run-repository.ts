@@ -24,8 +24,6 @@ export class RunRepository {
   readonly memory = new Map<string, OpenRun>();
   /** The run and frame that solved each exercise, by the exercise's id. */
   readonly solutions = new Map<string, Solution>();
-  /** The ids of the sandboxes to continue that could not be stored, by their keys. */
-  readonly unstoredSandboxes = new Map<string, string>();
   readonly edits = new EditHistory((runId) => this.has(runId));
   private stored = new Map<string, ListedRun>();
   private readonly scenarios: Scenarios;

@@ -20,10 +20,8 @@ export async function saveRun(
 ): Promise<void> {
   if (open.isEphemeral) return;
   const { writer, run, fullTrack, playhead } = open;
-  const { store, unstoredSandboxes } = repository;
-  const sandboxKeys = sandboxKeysOf(open);
-  const puts = [...given, ...sandboxKeys.flatMap((key) => sessionPut(run.runId, key))];
-  for (const key of sandboxKeys) unstoredSandboxes.set(key, run.runId);
+  const { store } = repository;
+  const puts = [...given, ...sandboxKeysOf(open).flatMap((key) => sessionPut(run.runId, key))];
   if (writer === null) {
     if (role === 'writer') repository.memory.set(run.runId, open);
     if (puts.length > 0) {
@@ -38,7 +36,6 @@ export async function saveRun(
     return;
   }
   open.trouble = null;
-  for (const key of sandboxKeys) unstoredSandboxes.delete(key);
   repository.memory.delete(run.runId);
   repository.note(run, open);
 }

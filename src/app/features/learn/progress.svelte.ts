@@ -55,7 +55,8 @@ export class LessonProgress {
       at === ends.length - 1 ? index >= end : index <= end && index > (ends[at - 1] ?? -1),
     );
     // A lesson that was begun in another browser or an earlier release has no steps here, and goes on from where it opens.
-    const earlier = before === 'begun' ? ends.slice(0, -1).filter((end) => end < index) : [];
+    const earlier =
+      before === 'begun' && index < Math.max(...ends) ? ends.filter((end) => end < index) : [];
     this.work.update(key, (text) =>
       joinWords(text ?? [0, ...earlier].join(' '), ...seen.map(String)),
     );
