@@ -1,16 +1,16 @@
 /**
  * Chooses what counts for each student, and writes it as CSV.
  *
- * Of several links, each task takes its best result, since the order of mails says nothing about their time. A link
- * with a different name, or for another homework, counts only for tasks that the student's other links lack.
+ * Each homework is graded on its own. Of a student's links for it, each task takes its best result, since the order of
+ * mails says nothing about their time. A link with a different name counts only if the student has no other.
  */
-import { csvFormatRows, groups, mode, sort } from 'd3';
+import { csvFormatRows, groups, sort } from 'd3';
 import { withoutDirectionControls } from '#i18n/user-text';
 import { paragraph } from '#i18n/words';
 import type { Shortfall } from '../report';
 import { notesOf } from './class-report';
 import type { Task, Work } from './homework-format';
-import { nameOf, type Link, type Roster, type Student } from './roster';
+import { nameOf, type Link, type Roster } from './roster';
 
 export interface Result {
   readonly work: Work;
@@ -33,7 +33,7 @@ export function partsOf({ work, solved, shortfalls }: Result) {
   };
 }
 
-function countedResults({ links }: Student, title: string, results: Results) {
+function countedResults(links: readonly Link[], results: Results) {
   const all = links.flatMap((link) =>
     link.submission.work.map((work, at): Result & { link: Link } => ({
       link,
@@ -44,7 +44,6 @@ function countedResults({ links }: Student, title: string, results: Results) {
     sort(
       ofTask,
       ({ link }) => link.name !== 'different',
-      ({ link }) => link.submission.title === title,
       ({ solved }) => ['no', 'yes'].indexOf(solved),
       (one) => partsOf(one)?.diagnosis === true,
       (one) => partsOf(one)?.repair === true,
@@ -53,42 +52,64 @@ function countedResults({ links }: Student, title: string, results: Results) {
   );
 }
 
-/** A row for each student, with a cell for each task that anybody handed in. */
-export function tableOf(roster: Roster, results: Results) {
-  const submissions = sort(
-    roster.students.flatMap(({ links }) => links.map(({ submission }) => submission)),
-    ({ title }) => title !== roster.title,
+/**
+ * A row for each student and each of these homeworks that they have handed in. The class's homework also has one for
+ * whoever should have handed it in, and would otherwise have none.
+ */
+function rowsOf({ students, homeworks: [usual = ''] }: Roster, homeworks: readonly string[]) {
+  return students.flatMap((student) => {
+    const rows = homeworks.map((homework) => ({
+      student,
+      homework,
+      links: student.links.filter((link) => link.homework === homework),
+    }));
+    const handedIn = rows.filter(({ links }) => links.length > 0);
+    const isExpected = student.listName !== null || student.links.length === 0;
+    return handedIn.length === 0 && isExpected
+      ? rows.filter(({ homework }) => homework === usual)
+      : handedIn;
+  });
+}
+
+/** The rows of some homeworks, with a cell for each of their tasks. A row's total counts only its own homework. */
+export function tableOf(roster: Roster, results: Results, homeworks: readonly string[]) {
+  const all = rowsOf(roster, homeworks);
+  const links = sort(
+    all.flatMap((row) => row.links),
+    ({ homework }) => homeworks.indexOf(homework),
   );
   const tasks: Task[] = groups(
-    submissions.flatMap(({ work }) => work),
+    links.flatMap(({ submission }) => submission.work),
     ({ id }) => id,
   ).flatMap(([, ofTask]) => ofTask.slice(0, 1));
-  const assigned = mode(submissions, ({ work }) => work.length);
-  const rows = roster.students
-    .filter((student) => nameOf(student) !== '')
-    .map((student) => {
-      const counted = countedResults(student, roster.title, results);
+  const rows = all
+    .filter(({ student }) => nameOf(student) !== '')
+    .map((row) => {
+      const counted = countedResults(row.links, results);
       return {
-        student,
+        ...row,
         cells: tasks.map(({ id }) => counted.find(({ work }) => work.id === id)),
         total: counted.filter(({ solved }) => solved === 'yes').length,
-        most: Math.max(counted.length, tasks.length === 0 ? 0 : assigned),
-        notes: notesOf(student, roster),
+        notes: notesOf(row.student, roster, row.homework),
       };
     });
   return { tasks, rows };
 }
 
-export function csvByStudent(roster: Roster, results: Results): string {
-  const { tasks, rows } = tableOf(roster, results);
+export function csvByStudent(
+  roster: Roster,
+  results: Results,
+  homeworks = homeworksOf(roster),
+): string {
+  const { tasks, rows } = tableOf(roster, results, homeworks);
   const partsIn = (task: Task | undefined) => (task?.kind === 'drill' ? PARTS : []);
   const titles = tasks.flatMap((task) => [
     task.id,
     ...partsIn(task).map((part) => `${task.id} ${part}`),
   ]);
-  return csv([
-    ['list name', 'link name', ...titles.map(asText), 'total', 'notes'],
-    ...rows.map(({ student: { listName, links }, cells, total, notes }) => [
+  return csv(homeworks, [
+    ['list name', 'link name', ...titles.map(asText), 'total', 'notes', 'homework'],
+    ...rows.map(({ student: { listName }, homework, links, cells, total, notes }) => [
       asText(listName ?? ''),
       asText([...new Set(links.map(({ submission }) => submission.name))].join(' / ')),
       ...cells.flatMap((cell, at) => {
@@ -100,30 +121,39 @@ export function csvByStudent(roster: Roster, results: Results): string {
       }),
       String(total),
       asText(paragraph(notes)),
+      asText(homework),
     ]),
   ]);
 }
 
-export function csvByTask({ students, title }: Roster, results: Results): string {
-  const rows = students.flatMap((student) => {
+export function csvByTask(roster: Roster, results: Results): string {
+  const homeworks = homeworksOf(roster);
+  const rows = rowsOf(roster, homeworks).flatMap(({ student, homework, links }) => {
     const name = asText(nameOf(student));
-    if (student.links.length === 0) {
+    if (links.length === 0) {
       const isMissing = student.problems.every((problem) => problem === 'rowWithoutLink');
-      return [[name, '', isMissing ? 'missing' : 'damaged', '', '']];
+      return [[name, '', isMissing ? 'missing' : 'damaged', '', '', asText(homework)]];
     }
-    return countedResults(student, title, results).map(({ link, work, solved }) => [
+    return countedResults(links, results).map(({ link, work, solved }) => [
       name,
       asText(work.id),
       link.name === 'different' ? 'wrong-name' : solved,
       String(work.attempts),
       String(work.hints),
+      asText(homework),
     ]);
   });
-  return csv([['name', 'task', 'solved', 'attempts', 'hints'], ...rows]);
+  return csv(homeworks, [['name', 'task', 'solved', 'attempts', 'hints', 'homework'], ...rows]);
 }
 
-function csv(rows: string[][]): string {
-  return `${csvFormatRows(rows)}\n`;
+/** A class without a usable link still has its table. */
+export function homeworksOf({ homeworks }: Roster): readonly string[] {
+  return homeworks.length === 0 ? [''] : homeworks;
+}
+
+/** The last column names a row's homework, and is left out if there is only one. */
+function csv(homeworks: readonly string[], rows: string[][]): string {
+  return `${csvFormatRows(homeworks.length > 1 ? rows : rows.map((row) => row.slice(0, -1)))}\n`;
 }
 
 const FORMULA = /^\s*[=+\-@＝＋－＠]/;
