@@ -29,9 +29,9 @@ async function restored({ storage }: Release): Promise<Tab> {
   return openStoredTab();
 }
 
-/** Stored entries with their values parsed, without the playheads, which opening a run may move. */
+/** Stored entries with their values parsed, without the playheads and the sandbox to continue, which opening a run may change. */
 function runData(entries: Iterable<[string, unknown]>): Map<string, unknown> {
-  const kept = [...entries].filter(([key]) => !key.endsWith('/playhead'));
+  const kept = [...entries].filter(([key]) => !/\/playhead$|^sandbox/.test(key));
   return new Map(kept.map(([key, text]) => [key, JSON.parse(String(text))]));
 }
 

@@ -46,7 +46,7 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   await button('Details').click();
   await editor.getByLabel('Title').fill('My failover');
   const file = await savedFile(page, () => button('Download as JSON').click());
-  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/5', title: 'My failover' });
+  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/6', title: 'My failover' });
   await button('Done').click();
 
   const student = new SimulatorPage(await browser.newPage());

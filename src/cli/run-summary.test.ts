@@ -175,14 +175,14 @@ test.each<[RunFile, RegExp]>([
   expect(end).not.toMatch(ALL_CLEAR);
 });
 
-test('a write with acks=0 never waits, and is lost if the next leader lacks it', async () => {
+test('a write with acks=0 never waits, and is lost if it never arrives or the next leader lacks it', async () => {
   const write = (value: string) => ({ ...produce(value), acks: 0 });
   const isolate = { type: 'disconnect', node: 1 };
   const { end } = await printed({
     commands: [isolate, write('a'), wait(10), CUT_OFF, write('b'), wait(20_000)],
   });
-  expect(end).toContain('1 record was counted as written and then lost: “a”.');
-  expect(end).toContain('1 record was still without an outcome');
+  expect(end).toContain('2 records were counted as written and then lost: “a”, “b”.');
+  expect(end).not.toContain('still without an outcome');
   expect(end).not.toContain('Writes waited');
 });
 

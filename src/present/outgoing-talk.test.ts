@@ -46,10 +46,10 @@ test.each(sampled(course, 4))(
   async (given) => {
     const lesson = asUserLesson(withOneTryIt(given), 'my-1');
     const steps = lessonStepsOf(lesson).map(({ step }) => step.label);
-    const item = (beat = 'try') => ({
+    const item = (label = 'try') => ({
       modelId: lesson.modelId,
       scenarioId: 'my-1',
-      beat,
+      beat: label,
       note: '',
     });
     const title = { ...DECISION, slide: 'title' } as const;

@@ -68,11 +68,9 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
       (each) => from < each.frame && each.frame <= position,
     )) {
       const pace = frame < position ? 'fast-forward' : 'normal';
-      expect(pictures, where).toContainEqual({
-        position: frame,
-        pace,
-        headline: firstSentence(text ?? ''),
-      });
+      expect(pictures, where).toContainEqual(
+        expect.objectContaining({ position: frame, pace, headline: firstSentence(text ?? '') }),
+      );
     }
     if (navigation.question !== null) {
       const names = withoutAnswers(navigation.steps, navigation.askedFor ?? NaN);

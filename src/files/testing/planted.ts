@@ -69,10 +69,10 @@ export const PLANTED_LESSON = writeLesson(
 
 /** The file of a talk that shows these steps of the lesson. It also has a lesson that it does not use. */
 export function plantedTalk(labels = ['@shown-label']): string {
-  const steps = labels.map((beat) => ({
+  const steps = labels.map((label) => ({
     modelId: 'kafka',
     scenarioId: fields.id,
-    beat,
+    beat: label,
     note: '@step-note',
   }));
   const slide = { slide: 'title', heading: '@heading', text: '', note: '@slide-note' } as const;

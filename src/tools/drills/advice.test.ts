@@ -22,8 +22,10 @@ test.each(['en', 'zh'] as const)(
   'a replaced disk is formatted before the restart (%s)',
   async (language) => {
     choose(await loadLanguage(language));
-    expect(drillTexts()['leaders-have-moved.fix']).toContain('kafka-storage.sh format');
-    expect(alertMethod().directoryAdvice).toContain('kafka-storage.sh format');
+    expect(drillTexts()['leaders-have-moved.fix']).toContain(
+      'kafka-storage.sh format --ignore-formatted',
+    );
+    expect(alertMethod().directoryAdvice).toContain('kafka-storage.sh format --ignore-formatted');
   },
 );
 

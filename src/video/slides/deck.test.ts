@@ -70,7 +70,7 @@ async function expectSamePresses(items: readonly PlaylistItem[] | string): Promi
     expect([slide.run?.runId, slide.shown.position]).toEqual([run?.runId, opening ?? position]);
     expect(slide.charted?.hidesResult ?? false).toBe(navigation.isGuessing);
     if (slides[at - 2]?.charted === undefined)
-      expect(slide.notes).toContain(navigation.note.replaceAll(/ ?⌨.*/g, ''));
+      expect(slide.notes).toContain(navigation.note.replaceAll(/ ?▸▸.*/g, ''));
     if (slide.positions.length === 0) continue;
     expect(slide.positions.at(-1)).toBe(position);
     expect(slide.positions).toEqual(slide.positions.toSorted((one, other) => one - other));
@@ -192,6 +192,6 @@ test('the notes of a ready-made talk name no key in a deck', async () => {
   const slides = talkOf(aboutKeys.map((note) => ({ ...PAUSE, note })));
   for (const press of await planned(simulator, slides, ({ presses }) => presses)) {
     expect(press.notes).not.toMatch(keys);
-    expect(press.notes).toMatch(/^[^⌨]+\.$/);
+    expect(press.notes).toMatch(/^[^▸]+\.$/);
   }
 });

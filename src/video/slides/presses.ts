@@ -39,7 +39,7 @@ export interface Planner {
 }
 
 /** In a note, this sign begins the rest of a line that is about keys, which do nothing in a deck. */
-const ABOUT_KEYS = / ?⌨.*/g;
+const ABOUT_KEYS = / ?▸▸.*/g;
 
 /** No audience chooses at a decision, so all of its consequences play in turn. */
 export async function pressesOfTalk(playlist: Playlist, planner: Planner): Promise<Press[]> {

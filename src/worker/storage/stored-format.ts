@@ -9,6 +9,7 @@ import type { Run } from './run';
  * How runs are stored: JSON texts by key.
  *
  *     session                        { runId }: the run that was open last
+ *     sandbox, sandbox/cluster       { runId }: the sandbox to continue, and the last with several partitions
  *     exercise/ID                    { runId, frame }: where the exercise was solved
  *     lesson/ID                      a user's lesson, as the text of its file
  *     history lesson/ID              the versions of that lesson that were saved in a work file

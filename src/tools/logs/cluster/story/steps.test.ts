@@ -325,7 +325,7 @@ describe('commands', () => {
     expect(steps.length).toBeGreaterThan(5);
     for (const { command, purpose, note } of steps) {
       // These search for the wording of every version of Kafka, or for text that it does not write.
-      if (/gc\.log|dmesg|Truncating to offset/.test(command)) continue;
+      if (/gc\.log|dmesg|Truncating to offset|Kafka version/.test(command)) continue;
       expect(note).toMatch(/Kafka \d/);
       if (command.includes('leader-election'))
         expect(purpose).toMatch(/--admin.config.*4.2.*--command-config/);
