@@ -1,6 +1,6 @@
 import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { Language } from '#i18n/languages';
-import type { RunVersion } from '#models/kafka/versions';
+import type { RunVersion } from '#lessons/kafka-version';
 import type { Level, Probe, ProbeValue } from '#lessons/scenario';
 
 /** The groups into which the Learn page sorts scenarios. */

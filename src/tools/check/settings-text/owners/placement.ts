@@ -6,7 +6,7 @@ import type { Line } from '../syntax/entry';
 /** The key with a value, which may begin on the next line. A listing of all settings has the key without one. */
 const PLACEMENT =
   /placement[._]constraints["']?\s*[=:]\s*(?!null|sensitive|["']{2}|,)["'{|>$\\]|--replica-placement\b/i;
-const OBSERVERS = /\bReplicas: ([\d,]+).*\bObservers: (\d[\d,]*)/;
+const OBSERVERS = /\bReplicas: ([\d,]+)\s.{0,300}\bObservers: (\d[\d,]*)/;
 /** How many lines a placement's JSON may take. */
 const JSON_LINES_MAX = 60;
 

@@ -82,10 +82,9 @@ export function withPlacement(
     })),
   );
   if (placements[0] === undefined) return replicas;
-  const counts = placements.flatMap(({ value }) => value ?? USUAL.replicas);
-  const values = [...possible(replicas), ...counts];
-  const known = [replicas.value, ...placements.flatMap(({ value }) => value ?? [])];
-  const assumed = Math.min(...known);
+  const counts = [...new Set(placements.map(({ value }) => value))];
+  const values = [...possible(replicas), ...counts.flatMap((count) => count ?? USUAL.replicas)];
+  const assumed = Math.min(replicas.value, ...counts.flatMap((count) => count ?? []));
   const base = assumed === replicas.value ? replicas : byDefault(assumed);
   return doubted(base, values, t().placement(placeText(placements[0])));
 }
