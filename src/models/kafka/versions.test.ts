@@ -80,7 +80,7 @@ describe('the form', () => {
   test.each([...KAFKA_VERSIONS, '3.9.0'])('gives %s its rules and its name', (version) => {
     const config = configOf(version, configOf('2.1'));
     expect(settingsOf(config).behaviour).toEqual(rulesOf(version));
-    expect(kafka.titleOf?.(config)).toBe(`Apache Kafka ${version}`);
+    expect(kafka.titleOf(config)).toBe(`Apache Kafka ${version}`);
     expect(configForm.fields(config)).toContainEqual(
       expect.objectContaining({ name: 'generation', start: version }),
     );

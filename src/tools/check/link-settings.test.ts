@@ -16,6 +16,7 @@ test.each([
   ...files.map(({ name, parentPath }) => [name, readFileSync(`${parentPath}/${name}`, 'utf8')]),
   ['a repeated key', `${BROKER}min.insync.replicas=1\nacks=1\nenable.idempotence=true`],
   ['few retries', `${BROKER}acks=all\nretries=0\noffsets.topic.replication.factor=1`],
+  ['a placement', `${BROKER}confluent.log.placement.constraints={"replicas":[{"count":2}]}`],
   ['a misspelled key', `${BROKER}unclean.leader.elections.enable=true`],
 ])('the URL of %s carries every doubt and warning, and no file name', (_name, text) => {
   const reading = resolveSettings(findSettings(text, 'secret.txt'));

@@ -14,6 +14,7 @@ const PARAMETER_COUNTS = {
   fewRetries: 1,
   consumersBlocked: 3,
   oneOffsetsReplica: 1,
+  placement: 1,
   noReplicationFactor: 0,
   idempotenceNeedsAcksAll: 1,
 } as const;

@@ -180,11 +180,11 @@ export class Reading {
   }
 
   private version(): Setting<string> | null {
-    const { settings, forms, modes, knownLines } = this.findings;
+    const { settings, forms, modes, knownLines, hasClientLines } = this.findings;
     const hasBrokerLog =
       modes.size > 0 ||
       [...forms].some((form) => form !== 'kafkaVersion' && FAMILY_OF_FORM[form].endsWith('Log'));
-    const mayBeOfClient = !hasBrokerLog && knownLines.all().length > 0;
+    const mayBeOfClient = !hasBrokerLog && (hasClientLines || knownLines.all().length > 0);
     return judgedVersion(settings.cluster().version, mayBeOfClient);
   }
 

@@ -10,6 +10,7 @@
   } from '../uncertainty';
   import { keepFocus } from '#app/ui/keep-focus';
   import type { CheckSearch } from './check-search.svelte';
+  import { isKnownVersion } from '#models/kafka/versions';
   import t from '#texts/check-questions';
   import { choiceTitle } from './setting-choices';
 
@@ -38,7 +39,9 @@
   /** The likely values and the usual ones. The control above has the rest. */
   function answersTo(asked: SettingName) {
     const usual = asked === 'kafka' ? [] : CHOICES[asked].slice(0, USUAL_ANSWERS);
-    return [...new Set([...usual, settings[asked], ...(alternatives[asked] ?? [])])];
+    const answers = [...new Set([...usual, settings[asked], ...(alternatives[asked] ?? [])])];
+    // A version whose rules are not known would leave the question open.
+    return answers.filter((answer) => asked !== 'kafka' || isKnownVersion(String(answer)));
   }
 </script>
 

@@ -51,7 +51,8 @@ describe('isrscope grade', async () => {
 
   test('prints a row for each task, and keeps a name as text', async () => {
     const other = await submissionLink('=A1', challengeWork([]), drillWork('Bo'));
-    const { code, lines } = await cli(['grade', '-'], [zoe.slice(0, -3), other, zoe].join('\n'));
+    const own = await submissionLink('Zoë', challengeWork(SOLUTION), drillWork('Zoë'));
+    const { code, lines } = await cli(['grade', '-'], [own.slice(0, -3), other, own].join('\n'));
     expect(code).toBe(0);
     expect(lines).toEqual([
       HEADER,
@@ -59,6 +60,7 @@ describe('isrscope grade', async () => {
       `'=A1,${LESSON},no,1,0`,
       `'=A1,${DRILL.id},wrong-name,2,1`,
       zoeRow,
+      `Zoë,${DRILL.id},yes,2,1`,
     ]);
   });
 

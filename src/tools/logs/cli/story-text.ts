@@ -40,7 +40,10 @@ export function* storyLines(story: Story, zones: Zones, isShort: boolean): Gener
   const printed = new Set<string>();
   for (const item of findings) {
     yield `  ${item.title}.`;
-    yield `      ${paragraph(sentencesWithExample(item).filter((each) => !isShort || !next.text.includes(each)))}`;
+    const sentences = sentencesWithExample(item).filter(
+      (each) => !isShort || !next.text.includes(each),
+    );
+    if (sentences.length > 0) yield `      ${paragraph(sentences)}`;
     if (isBrief) continue;
     const steps = item.steps.filter(
       ({ purpose, command }) => printed.size < printed.add(purpose + command).size,

@@ -55,10 +55,6 @@ export class NodeSettings {
       'broker.id': this.read,
       'node.id ': this.read,
       'node.id=': this.read,
-      'Config values': () => {
-        this.findings.zones.endBlocks();
-        return false;
-      },
       ' sensitive=': () => this.described !== null && DESCRIBED_SETTING.test(this.line.text),
     };
   }

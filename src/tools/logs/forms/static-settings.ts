@@ -18,6 +18,7 @@ const DESCRIPTION = /\ssensitive=\w+(?: synonyms=\{(\w*))?/;
 const SENTENCE = /^[\w.]+ ?[=:] ?\w+ [a-z]+(?: |$)/;
 const DESCRIBED = sticky`configs for (?:topic (${TOPIC}) are|brokers? (?:(\d{1,10}) are)?)`;
 const ROLES = sticky`process\.roles ?= ?\[?([a-z, ]*)`;
+const CLIENT = /(?:Producer|Consumer|AdminClient|Streams)$/;
 const VERSION = sticky`Kafka version ?: (\d+(?:\.\d+){1,3}(?:-\w{1,12})?)`;
 
 /** Properties, "KafkaConfig values", environment variables, YAML, and the output of `kafka-configs --describe`. */
@@ -25,6 +26,8 @@ export const staticSettings: Family = (findings, line) => {
   /** The topic that `kafka-configs` is describing. */
   let describedTopic: string | null = null;
   let isControllerOnly = false;
+  /** A client logs its settings and then its own version, in the same words as a broker. */
+  let isClientStarting = false;
   const node = new NodeSettings(findings, line);
 
   function set(
@@ -87,6 +90,20 @@ export const staticSettings: Family = (findings, line) => {
     ...Object.fromEntries(keywords.map((keyword) => [keyword, readSetting])),
     ...node.readers(),
 
+    'Config values'(text, at) {
+      findings.zones.endBlocks();
+      const owner = text.slice(Math.max(0, at - 20), at);
+      if (CLIENT.test(owner)) isClientStarting = true;
+      else if (owner.endsWith('Kafka')) isClientStarting = false;
+      return false;
+    },
+
+    // As in `[Producer clientId=…]` and `[Consumer clientId=…]`.
+    'er clientId'() {
+      findings.hasClientLines = true;
+      return false;
+    },
+
     'configs for '(text, at) {
       const match = matchAt(DESCRIBED, text, at);
       if (match !== null) describedTopic = match[1] ?? null;
@@ -106,7 +123,8 @@ export const staticSettings: Family = (findings, line) => {
       const [, value] = matchAt(VERSION, text, at) ?? [];
       if (value === undefined) return false;
       const found = { key: 'version', value, source: 'static', topic: null } as const;
-      findings.setting(found, 'kafkaVersion', line);
+      if (!isClientStarting) findings.setting(found, 'kafkaVersion', line);
+      isClientStarting = false;
       return true;
     },
   };

@@ -81,6 +81,7 @@ export class Findings {
   /** How often the output of a tool that lists brokers or log directories has begun. */
   queryOutputs = 0;
   hasToolError = false;
+  hasClientLines = false;
   private lastForm: LineForm | null = null;
   private ignoredRows = 0;
   private readonly recent: { chains?: Map<string, Chain>; key?: string; chain?: Chain } = {};

@@ -70,7 +70,9 @@ export function producerContent(
   const sharedAcks = produces.every(({ acks }) => acks === latest?.acks) ? latest?.acks : undefined;
   const isDetailed = internals.includes('producerState');
   const rows = produces.map((produce): Row => {
-    const { request, values, acks, error, baseOffset, broker, batch } = produce;
+    const { request, acks, error, baseOffset, broker, batch } = produce;
+    // Records that were deleted on purpose are not among the lost ones.
+    const values = produce.values.slice(produce.status === 'lost' ? produce.deleted : 0);
     const outcome = outcomeOf(frame, produce);
     const waiter = view.waiters.find((each) => each.request === request);
     const deadlineMs = waiter?.deadlineMs ?? null;
@@ -158,7 +160,9 @@ export function consumerContent(frame: FrameData): CardContent {
   const { view, readableEnd, lastRead } = frame;
   const reader = view.partition.leader === null ? undefined : brokerOf(view, view.reader);
   const end = reader?.state === 'running' ? readableEnd : 0;
-  const offsets = end === 0 ? t().nothing : end === 1 ? t().atOffset(0) : t().offsets(end - 1);
+  const start = reader?.logStartOffset ?? 0;
+  const some = end === start + 1 ? t().atOffset(start) : t().offsets(start, end - 1);
+  const offsets = end > start ? some : t().nothing;
   const readable = frame.areRecordsAsked ? '?' : offsets;
   return {
     name: 'consumer',

@@ -4,6 +4,7 @@ import type { EventType } from '#core/event';
 import { INTERNALS } from '#core/internals';
 import type { FrameData } from '#worker/protocol/index';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
+import { consumerContent, producerContent } from './clients';
 import { boundaryX } from './columns';
 import { pointAlong } from './paths';
 import { centerOf, type Label } from './labels';
@@ -306,6 +307,28 @@ test('the consumer keeps its last read', () => {
   expect(cardText(pictureOf(momentAt(slowFollower, is('IsrChangeProposed'))), 'consumer')).toBe(
     'Last read a Can read offset 0',
   );
+});
+
+describe('after records were deleted', () => {
+  const last = defined(slowFollower.at(-1));
+
+  test.each([
+    [0, '0 to 2'],
+    [1, '1 to 2'],
+    [2, 'offset 2'],
+    [3, 'nothing'],
+  ])('a consumer can read from the log start offset %i', (logStartOffset, readable) => {
+    const brokers = last.view.brokers.map((broker) => ({ ...broker, logStartOffset }));
+    const frame = { ...last, readableEnd: 3, view: { ...last.view, brokers } };
+    expect(consumerContent(frame).rows.at(-1)?.value?.text).toBe(readable);
+  });
+
+  test('the producer lists only the others as lost', () => {
+    const request = defined(last.produceRequests.promises.at(0));
+    const promises = [{ ...request, values: ['b', 'c', 'd'], status: 'lost', deleted: 2 } as const];
+    const frame = { ...last, produceRequests: { ...last.produceRequests, promises } };
+    expect(producerContent(frame, []).rows.map(({ name }) => name.text)).toEqual(['d']);
+  });
 });
 
 test('Internals adds what Basic leaves out', () => {

@@ -69,24 +69,29 @@ export function topicsOf(
   });
 }
 
-/** A replica placement replaces the replication factor, and its observers do not count towards the ISR. */
-export function withPlacement(
-  findings: readonly Finding[],
-  replicas: Values['replicas'],
-): Values['replicas'] {
-  const placements = findings.flatMap((finding) =>
+/** Where the text has a replica placement, and how many replicas each keeps in sync, if the text says. */
+export function placementsIn(findings: readonly Finding[]) {
+  return findings.flatMap((finding) =>
     statementsOn(finding, 'placement').map(({ value, line }) => ({
       value,
       line,
       file: finding.file,
     })),
   );
+}
+
+/** A replica placement replaces the replication factor, and its observers do not count towards the ISR. */
+export function withPlacement(
+  findings: readonly Finding[],
+  replicas: Values['replicas'],
+): Values['replicas'] {
+  const placements = placementsIn(findings);
   if (placements[0] === undefined) return replicas;
   const counts = [...new Set(placements.map(({ value }) => value))];
   const values = [...possible(replicas), ...counts.flatMap((count) => count ?? USUAL.replicas)];
   const assumed = Math.min(replicas.value, ...counts.flatMap((count) => count ?? []));
   const base = assumed === replicas.value ? replicas : byDefault(assumed);
-  return doubted(base, values, t().placement(placeText(placements[0])));
+  return doubted(base, values, t().placementDecides);
 }
 
 function statedValue<Name extends TopicSetting>(

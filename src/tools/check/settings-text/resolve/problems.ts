@@ -4,6 +4,7 @@ import { warningText, type Warning } from '../../warnings';
 import { OFFSETS_KEY, type Fact, type Finding, type Statement } from '../facts';
 import { groupBy } from '#core/group-by';
 import t from '#texts/settings-text';
+import { placementsIn } from './candidates';
 import { allRead, placeText, possible, statementsOn, type Values } from './value';
 import { number } from '#i18n/format';
 import { SETTINGS_LIMITS } from '../limits';
@@ -72,6 +73,9 @@ export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
       statementsOn(finding, fact).map(({ line }) => warn(fact, null, { file: finding.file, line })),
     ),
   ]);
+  // A description has one such statement for each partition.
+  const [placement] = placementsIn(findings);
+  if (placement !== undefined) all.push(warn('placement', 'replicas', placement));
   const unique = [...new Map(all.map((problem) => [problem.message, problem])).values()];
   return [...groupBy(unique, ({ severity, setting }) => `${severity} ${setting}`).values()].flatMap(
     (group) => group.slice(0, PROBLEMS_MAX),

@@ -129,7 +129,7 @@ export function mayRejectWritesFinding(cluster: Cluster): Draft[] {
   const ids = cluster.layout.mayRejectWrites;
   const example = ids[0] && cluster.partitionNamed(partitionName(ids[0]));
   if (example === undefined) return [];
-  const sentences = [...sayOf(ids, t().minIsrAboveReplicas), t().addBrokerVersion];
+  const sentences = [...sayOf(ids, t().minIsrAboveReplicas), t().versionNotProven];
   return [
     {
       ...UNDATED,
