@@ -1,21 +1,15 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { cli } from '#cli/testing/terminal';
 import { drillById } from '#tools/drills/content/drills';
 import { defined } from '#core/testing/defined';
 import { faultOf } from '#tools/drills/drill';
 import { partitionsOf, variantOf } from '#tools/drills/variant';
-import { sampled } from '#testing/sweep';
-import { RELEASE_0_4 as release } from './release';
-
-// command-line.test.ts grades a released solution of every drill.
+import { expectCsv } from './output';
+import { RELEASE_0_4 as release, RELEASE_0_5 } from './release';
+import { RELEASE_0_6 } from './release-0-6';
 
 const { drills } = release.json('cli.json') as {
   drills: {
-    files: string[];
-    columns: string[];
     variants: { id: string; variant: string; answer: object; replicas: Record<string, string> }[];
   };
 };
@@ -35,28 +29,14 @@ test.each(drills.variants)('the name $variant gives the released variant of $id'
     if (!moved.includes(name)) expect(replicas.join(), name).toBe(released.replicas[name]);
 });
 
-test.each(sampled(drills.variants, 12, 1))(
-  'isrscope drill $id --variant $variant writes the released files',
-  async ({ id, variant, answer, replicas }) => {
-    const out = mkdtempSync(join(tmpdir(), 'isrscope-drill-'));
-    onTestFinished(() => {
-      rmSync(out, { recursive: true });
-    });
-    const read = (file: string) => readFileSync(join(out, file), 'utf8');
-
-    expect((await cli(['drill', id, '--variant', variant, '--out', out])).code).toBe(0);
-    expect(drills.files.filter((file) => !existsSync(join(out, file)))).toEqual([]);
-    expect(JSON.parse(read('answer.json'))).toMatchObject(answer);
-    expect(read('metrics.csv').split('\n')[0]?.split(',')).toEqual(
-      expect.arrayContaining(drills.columns),
-    );
-    const described = read('describe.txt').matchAll(
-      /Topic: (\S+)\s+Partition: (\d+).*?Replicas: (\S+)/g,
-    );
-    const entries = [...described].map(([, topic, partition, brokers]) => [
-      [topic, partition].join('-'),
-      brokers,
-    ]);
-    expect(Object.fromEntries(entries)).toEqual(replicas);
-  },
-);
+test.each([
+  { from: release, options: [], file: 'grades.csv' },
+  { from: RELEASE_0_5, options: [], file: 'grades.csv' },
+  { from: RELEASE_0_5, options: ['--by-student'], file: 'students.csv' },
+  { from: RELEASE_0_6, options: [], file: 'grades.csv' },
+  { from: RELEASE_0_6, options: ['--by-student'], file: 'students.csv' },
+])('the class of $from.commit gets its released $file', async ({ from, options, file }) => {
+  const { code, stdout } = await cli(['grade', ...options, from.path('class.csv')]);
+  expect(code).toBe(0);
+  expectCsv(stdout, from.text(file));
+});

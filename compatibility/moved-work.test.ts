@@ -3,6 +3,9 @@ import { reportOf } from '#app/features/all-work/report';
 import { Browser } from '#app/features/all-work/testing/browser';
 import { profileWith } from '#app/ui/saved-work/testing/tabs';
 import { scenarios } from '#content/catalogue';
+import { readAs } from '#files/read-file';
+import { upgradeHead } from '#migrations/stored-run';
+import { readPlaylist } from '#present/playlists/playlist-file';
 import { WORK_KINDS } from '#tools/drills/page/homework/work-kinds';
 import { endState } from './end-state';
 import { RELEASES, restoreDatabases, type Release } from './release';
@@ -21,14 +24,19 @@ async function savedBy({ storage }: Release) {
   return { browser, text };
 }
 
+/** What a stored text means, whichever version it has. */
+function contentAt(key: string, text: string): unknown {
+  if (/^run\/[^/]+$/.test(key)) return upgradeHead(JSON.parse(text));
+  if (key.startsWith('run/')) return JSON.parse(text);
+  if (key.startsWith('lesson/')) return readAs('lesson', { text, name: null });
+  return key.startsWith('isrscope.playlist/') ? readPlaylist(text) : text;
+}
+
 /** The stored values of the user's runs with their logs, of their lessons, and of everything that the page stores. */
 async function workIn(browser: Browser) {
   const entries = Object.entries(await browser.stored())
     .filter(([key]) => /^(run\/run-|lesson\/my-|exercise\/|isrscope\.)/.test(key))
-    .map(([key, text]): [string, unknown] => [
-      key,
-      key.startsWith('run/') ? JSON.parse(String(text)) : text,
-    ]);
+    .map(([key, text]): [string, unknown] => [key, contentAt(key, String(text))]);
   return Object.fromEntries(entries) as unknown;
 }
 

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
-import { writeLesson } from '#files/lesson-format';
 import { textOfCode } from '#files/link-code';
 import { readAs } from '#files/read-file';
 import { scenarios } from '#content/catalogue';
@@ -16,6 +15,7 @@ import {
   RELEASES_SINCE_0_2,
   type ReleasedPlaylist,
 } from './release';
+import { contentOf, expectWrittenWhole } from './upgraded';
 
 describe.each([
   { release: RELEASE_0_1, ...RELEASE_0_1.expected.playlist },
@@ -31,8 +31,10 @@ describe.each([
     for (const item of playlist.items) expect(problemOf(item, known)).toBeNull();
   });
 
-  test('the playlist is written back as the released file', () => {
-    expect(writePlaylist(readPlaylist(release.text(file)))).toBe(release.text(file));
+  test('the playlist is written back with all that the released file has', () => {
+    expect(contentOf(writePlaylist(readPlaylist(release.text(file))))).toEqual(
+      contentOf(release.text(file)),
+    );
   });
 
   test('the playlist link opens the same playlist', async () => {
@@ -51,12 +53,10 @@ describe.each(RELEASES_SINCE_0_2)('in $commit', (release) => {
     expect(content).toMatchObject({ title: playlist.title, lessons: [{ title: lesson.title }] });
     expect(content.items).toHaveLength(playlist.items);
     expect(content.items.map((item) => item.note)).toContain(playlist.note);
-    expect(JSON.parse(writePlaylist(content, content.lessons.map(writeLesson)))).toEqual(
-      release.json(playlist.file),
-    );
+    expectWrittenWhole(content, release.text(playlist.file));
   });
 
-  test('the lesson file opens without a problem, and is written back unchanged', async () => {
+  test('the lesson file opens without a problem, and is written back whole', async () => {
     const { file, title, frames } = release.expected.lesson;
     const text = release.text(file);
     const tab = openTab({ scenarios });
@@ -65,7 +65,7 @@ describe.each(RELEASES_SINCE_0_2)('in $commit', (release) => {
     const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
     expect(run).toMatchObject({ title, frames });
     const exported = await tab.ask({ type: 'exportLesson', id });
-    expect(JSON.parse(exported.text)).toEqual({ ...(JSON.parse(text) as object), id });
+    expect(JSON.parse(exported.text)).toMatchObject({ ...contentOf(text), id });
   });
 });
 
@@ -83,9 +83,7 @@ test.each(defined(RELEASE_0_5.expected.morePlaylists))(
     expect(talk.title).toBe(title);
     expect(talk.items).toHaveLength(defined(items));
     expect(talk.items.map((item) => item.note)).toContain(note);
-    expect(JSON.parse(writePlaylist(talk, talk.lessons.map(writeLesson)))).toEqual(
-      JSON.parse(text),
-    );
+    expectWrittenWhole(talk, text);
     const { catalogue } = await openTab({ scenarios }).ask({ type: 'catalogue' });
     const carried = talk.lessons.map(({ id }) => id);
     const known = [...catalogue.chapters.flatMap((each) => each.scenarios), ...catalogue.unlisted];

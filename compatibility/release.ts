@@ -4,7 +4,6 @@ import { fileURLToPath } from 'node:url';
 export interface ReleasedScenario {
   readonly modelId: string;
   readonly id: string;
-  readonly alias?: string;
   readonly frames: number;
   readonly beats: readonly (readonly [label: string, frame: number])[];
 }
@@ -110,11 +109,6 @@ interface ExpectedWithEssay {
     readonly decision: ShownTexts & { readonly key: string; readonly plays: string };
   };
   readonly answers: { readonly address: string; readonly linksTo: readonly string[] };
-  readonly routes: readonly {
-    readonly address: string;
-    readonly linksTo?: readonly string[];
-    readonly entries?: number;
-  }[];
   readonly designs: readonly {
     readonly link: string;
     readonly design: object;
@@ -123,24 +117,6 @@ interface ExpectedWithEssay {
     /** The kind of each day's outcome. */
     readonly days: readonly string[];
   }[];
-}
-
-/** A command line in `cli.json`, with what it printed. */
-export interface ReleasedCommand {
-  readonly args: readonly string[];
-  readonly exitCode: number;
-  /** A part of its JSON, or with `lastLine` of the JSON in its last line. */
-  readonly output?: object | null;
-  readonly lastLine?: boolean;
-  /** A key of `shapes`. */
-  readonly shape?: string;
-  readonly warnings?: number;
-  readonly lines?: readonly string[];
-  /** The file that has the same rows. */
-  readonly csv?: string;
-  /** The same for a CSV with a column for each task. */
-  readonly columns?: string;
-  readonly audioFiles?: readonly string[];
 }
 
 interface PartitionIncident {
@@ -200,23 +176,16 @@ export class Release<Shown extends Expected = Expected> extends ReleaseFolder<Sh
   readonly scenarios: readonly ReleasedScenario[];
   /** The scenarios that talks play, and that no list shows. */
   readonly talkOnly: readonly ReleasedScenario[];
-  /** The id under which each scenario's run is stored, by scenario id. */
-  readonly runIds: Record<string, string>;
 
   constructor(commit: string) {
     super(commit);
     const addresses = this.json('addresses.json') as Pick<Release, 'scenarios'> & Partial<Release>;
     this.scenarios = addresses.scenarios;
     this.talkOnly = addresses.talkOnly ?? [];
-    this.runIds = this.json(`../${commit}-run-ids.json`) as Record<string, string>;
   }
 
   commandCountOf({ steps, file }: ReleasedRun): number {
     return steps ?? (this.json(file) as { commands: readonly unknown[] }).commands.length;
-  }
-
-  commands(): readonly ReleasedCommand[] {
-    return (this.json('cli.json') as { commands?: readonly ReleasedCommand[] }).commands ?? [];
   }
 }
 

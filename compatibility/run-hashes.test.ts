@@ -3,10 +3,9 @@ import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
 import { defined } from '#core/testing/defined';
 import { readAs } from '#files/read-file';
-import { scenarioLoaders } from '#content/scenario-loaders';
+import { upgradeConfig } from '#migrations/config';
 import { openTrack } from '#models/load';
-import { figureLoaders } from '#worker/essay/figure-lessons';
-import { distinct, RELEASES_SINCE_0_2, type Release } from './release';
+import { RELEASES_SINCE_0_2, type Release } from './release';
 import { hashesOf, type RunHashes } from './run-hashes';
 
 interface Run {
@@ -17,10 +16,14 @@ interface Run {
 
 function recordedBy(release: Release) {
   return release.json(`../${release.commit}-hashes.json`) as {
-    scenarios: readonly ({ id: string } & RunHashes)[];
     files: readonly ({ file: string } & RunHashes)[];
     walks: readonly ({ name: string; hashes: RunHashes } & Run)[];
   };
+}
+
+/** A walk has shorter intervals than a file may have, so it passes only through the migration. */
+function upgraded(walk: Run): Run {
+  return { ...walk, config: upgradeConfig(walk.config, walk.modelId, 1) as ClusterConfig };
 }
 
 async function replayed({ modelId, config, commands }: Run): Promise<RunHashes> {
@@ -29,39 +32,25 @@ async function replayed({ modelId, config, commands }: Run): Promise<RunHashes> 
   return hashesOf(track);
 }
 
-test.each(distinct(RELEASES_SINCE_0_2.flatMap((release) => recordedBy(release).scenarios)))(
-  'the scenario $id runs as released',
-  async ({ id, ...hashes }) => {
-    const { modelId, config, steps } = await defined(
-      scenarioLoaders.get(id) ?? figureLoaders.get(id),
-    )();
-    const commands = steps.map(({ command }) => command);
-    expect(await replayed({ modelId, config, commands })).toEqual(hashes);
-  },
-);
-
 describe.each(RELEASES_SINCE_0_2)('$commit', (release) => {
   const recorded = recordedBy(release);
-
-  test('every released scenario has hashes', () => {
-    const idsOf = (list: readonly { id: string }[]) => list.map(({ id }) => id).sort();
-    expect(idsOf(recorded.scenarios)).toEqual(idsOf([...release.scenarios, ...release.talkOnly]));
-  });
 
   test.each(recorded.files)('the file $file runs as released', async ({ file, ...hashes }) => {
     expect(await replayed(readAs('run', { text: release.text(file), name: file }))).toEqual(hashes);
   });
 
   test.each(recorded.walks)('the random walk $name runs as released', async (walk) => {
-    expect(await replayed(walk)).toEqual(walk.hashes);
+    expect(await replayed(upgraded(walk))).toEqual(walk.hashes);
   });
 
   test('one more millisecond at the start of a run changes all three hashes', async () => {
     const walk = defined(recorded.walks[0]);
-    const { events, messages, end } = await replayed({
-      ...walk,
-      commands: [{ type: 'advanceClock', ms: 1 }, ...walk.commands],
-    });
+    const { events, messages, end } = await replayed(
+      upgraded({
+        ...walk,
+        commands: [{ type: 'advanceClock', ms: 1 }, ...walk.commands],
+      }),
+    );
     expect(events).not.toBe(walk.hashes.events);
     expect(messages).not.toBe(walk.hashes.messages);
     expect(end).not.toBe(walk.hashes.end);

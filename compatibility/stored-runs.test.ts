@@ -2,6 +2,9 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
+import { defined } from '#core/testing/defined';
+import { upgradeHead } from '#migrations/stored-run';
+import type { Head } from '#worker/storage/stored-format';
 import { IndexedDbKeyValue } from '#worker/storage/indexed-db';
 import { contents } from '#worker/testing/stored';
 import { openTab, type Tab } from '#worker/testing/worlds';
@@ -16,23 +19,27 @@ import {
   RELEASES,
   RELEASES_SINCE_0_2,
   restoreDatabases,
-  type Release,
+  type ReleaseFolder,
   type ReleasedRun,
 } from './release';
+import { RELEASE_0_6 } from './release-0-6';
+import { contentOf } from './upgraded';
 
 const openStoredTab = (): Tab => openTab({ scenarios, openStore: () => IndexedDbKeyValue.open() });
 
 /** A tab in a browser that holds what the release stored. */
-async function restored({ storage }: Release): Promise<Tab> {
+async function restored({ storage }: ReleaseFolder<unknown>): Promise<Tab> {
   globalThis.indexedDB = new IDBFactory();
   await restoreDatabases(storage.indexedDB);
   return openStoredTab();
 }
 
-/** Stored entries with their values parsed, without the playheads and the sandbox to continue, which opening a run may change. */
+/** Stored entries with their values parsed and upgraded, without the playheads and the runs to continue, which opening a run may change. */
 function runData(entries: Iterable<[string, unknown]>): Map<string, unknown> {
-  const kept = [...entries].filter(([key]) => !/\/playhead$|^sandbox/.test(key));
-  return new Map(kept.map(([key, text]) => [key, JSON.parse(String(text))]));
+  const kept = [...entries].filter(([key]) => !/\/playhead$|^sandbox|^session/.test(key));
+  const upgrade = (key: string, value: unknown) =>
+    /^run\/[^/]+$/.test(key) ? upgradeHead(value) : value;
+  return new Map(kept.map(([key, text]) => [key, upgrade(key, JSON.parse(String(text)))]));
 }
 
 describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
@@ -57,8 +64,10 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
   });
 
   test('reopens the run that was open last', async () => {
-    const { run } = await tab.ask({ type: 'openLast' });
-    expect(run).toMatchObject(session);
+    const { run, frame } = await tab.ask({ type: 'openLast' });
+    // A scenario opens as it is today, so its hash can differ.
+    expect(run.runId.split('@')[0]).toBe(session.runId.split('@')[0]);
+    expect(frame).toBe(Number(dumped[`run/${session.runId}/playhead`]));
   });
 
   test.each(expected.runs)('opens $name at its playhead, complete', async (released) => {
@@ -75,10 +84,13 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
     expect(await endState(tab, frames)).toEqual(end);
   });
 
-  test.each(expected.runs)('exports $name as the released file', async ({ runId, file }) => {
-    const { text } = await tab.ask({ type: 'exportRun', runId });
-    expect(JSON.parse(text)).toEqual(JSON.parse(release.text(file)));
-  });
+  test.each(expected.runs)(
+    'exports $name with all that the released file has',
+    async ({ runId, file }) => {
+      const { text } = await tab.ask({ type: 'exportRun', runId });
+      expect(JSON.parse(text)).toMatchObject(contentOf(release.text(file)));
+    },
+  );
 
   test.each(expected.runs)('stores a new command in $name', async (released) => {
     const { runId, frames } = released;
@@ -93,17 +105,16 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
     });
   });
 
-  test('holds the same data after its runs and scenarios were opened', async () => {
-    const visited = Object.keys(dumped).flatMap((key) => /^run\/(.+)@\w+$/.exec(key)?.[1] ?? []);
+  test('still holds all its data after its runs and scenarios were opened', async () => {
+    const visited = Object.keys(dumped).flatMap((key) => /^run\/(.+@\w+)$/.exec(key)?.[1] ?? []);
     expect(visited).not.toEqual([]);
-    for (const scenarioId of visited) {
-      const { run } = await tab.ask({ type: 'openScenario', scenarioId, at: null });
+    for (const runId of [...visited, ...expected.runs.map((run) => run.runId), session.runId]) {
+      const { run } = await tab.ask({ type: 'openRun', runId, frame: null });
       expect(run.storage.trouble).toBeNull();
     }
-    for (const { runId } of [...expected.runs, session])
-      await tab.ask({ type: 'openRun', runId, frame: null });
-    const stored = await contents(await IndexedDbKeyValue.open());
-    expect(runData(stored)).toEqual(runData(Object.entries(dumped)));
+    const stored = runData(await contents(await IndexedDbKeyValue.open()));
+    for (const [key, value] of runData(Object.entries(dumped)))
+      expect(stored.get(key), key).toEqual(value);
   });
 });
 
@@ -125,11 +136,38 @@ describe('the database of 6bab38c', () => {
   });
 });
 
+describe.each([...RELEASES, RELEASE_0_6])('a branch of a scenario in $commit', (release) => {
+  const heads = Object.entries(release.storage.indexedDB[0]?.stores['keyval'] ?? {})
+    .filter(([key]) => /^run\/[^/]+$/.test(key))
+    .map(([, text]) => JSON.parse(text) as Head);
+  const branches = heads.flatMap(({ runId, forkedFrom }) =>
+    forkedFrom?.runId.includes('@') === true ? { runId, parent: forkedFrom } : [],
+  );
+
+  test.each(branches)('$runId has its captions, and leads to today’s scenario', async (branch) => {
+    const tab = await restored(release);
+    const { run } = await tab.ask({ type: 'openRun', runId: branch.runId, frame: null });
+    const { runId, frame, step } = branch.parent;
+    const parent = await tab.ask({ type: 'openRun', runId, frame });
+    const today = await tab.ask({
+      type: 'openScenario',
+      scenarioId: defined(run.scenarioId),
+      at: 0,
+    });
+    expect(parent).toMatchObject({ frame, run: { runId: today.run.runId } });
+    expect(today.run.family).toContainEqual(
+      expect.objectContaining({ runId: branch.runId, parentId: today.run.runId }),
+    );
+    const shared = today.run.steps.filter(({ commandNumber }) => commandNumber <= step);
+    expect(run.steps.slice(0, shared.length)).toEqual(shared);
+  });
+});
+
 describe.each(RELEASES_SINCE_0_2)('the database of $commit', (release) => {
   const { lesson } = release.expected;
   const id = lesson.address.replace('#/kafka/', '');
 
-  test('has the own lesson, which opens and exports as the released file', async () => {
+  test('has the own lesson, which opens and exports with all that the released file has', async () => {
     const tab = await restored(release);
     expect(await tab.ask({ type: 'ownLessons' })).toMatchObject({
       entries: [{ id, title: lesson.title }],
@@ -144,7 +182,7 @@ describe.each(RELEASES_SINCE_0_2)('the database of $commit', (release) => {
       }),
     );
     const { text } = await tab.ask({ type: 'exportLesson', id });
-    expect(JSON.parse(text)).toEqual(release.json(lesson.file));
+    expect(JSON.parse(text)).toMatchObject(contentOf(release.text(lesson.file)));
   });
 });
 
@@ -159,7 +197,7 @@ test.each([
     const tab = await restored(release);
     const { run } = await tab.ask({ type: 'openRun', runId, frame: null });
     expect(run).toMatchObject({
-      family: [{ runId: release.runIds[lesson] }, { runId }],
+      family: [{ runId: expect.stringMatching(`^${lesson}@`) as string }, { runId }],
       conclusion: { solvedAt: expect.any(Number) as number },
     });
   },
@@ -175,6 +213,6 @@ describe.each(RELEASES)('the exported runs of $commit', (release) => {
     const { text } = await tab.ask({ type: 'exportRun', runId: run.runId });
     // An empty browser lacks the own lesson that this run branched from.
     const detached = released.name === 'own-challenge' ? { scenarioId: null } : {};
-    expect(JSON.parse(text)).toEqual({ ...(release.json(file) as object), ...detached });
+    expect(JSON.parse(text)).toMatchObject({ ...contentOf(release.text(file)), ...detached });
   });
 });

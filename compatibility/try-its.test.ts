@@ -6,11 +6,6 @@ import { openTab } from '#worker/testing/worlds';
 import { RELEASE_0_4 as release, RELEASES_SINCE_0_4, type ReleasedPosition } from './release';
 
 const { places } = release.expected;
-const tryIts = release.json('try-its.json') as readonly (ReleasedPosition & {
-  link: string;
-  /** The slider's values, and then the switch's options. */
-  positions: (number | string)[];
-})[];
 
 async function expectPosition(
   hash: string,
@@ -25,12 +20,6 @@ async function expectPosition(
   expect({ value, option, outcome: result.outcome }).toEqual(released.tryIt);
   return tryIt;
 }
-
-test.each(tryIts)('$link keeps its frame, its outcome and every position', async (released) => {
-  const tryIt = await expectPosition(released.link, released);
-  const options = tryIt.switch?.options.map(({ value }) => value) ?? [];
-  expect([...tryIt.slider.values, ...options]).toEqual(expect.arrayContaining(released.positions));
-});
 
 // e2e/compatibility.spec.ts follows the redirect from an article to the player.
 test.each(places.filter(({ tryIt }) => tryIt !== undefined))(

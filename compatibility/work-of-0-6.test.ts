@@ -1,21 +1,22 @@
 import { describe, expect, test } from 'vitest';
+import { reportOf } from '#app/features/all-work/report';
 import { Browser } from '#app/features/all-work/testing/browser';
 import { readRoute, requestOf } from '#app/ui/routes/route';
 import { profileWith } from '#app/ui/saved-work/testing/tabs';
 import { cli } from '#cli/testing/terminal';
 import { scenarios } from '#content/catalogue';
 import { defined } from '#core/testing/defined';
-import { writeLesson } from '#files/lesson-format';
 import { textOfCode } from '#files/link-code';
 import { problemOf } from '#files/playlist-problem';
 import { readAs } from '#files/read-file';
-import { writePlaylist } from '#files/write-playlist';
 import { isStep } from '#lessons/playlist';
+import { readPlaylist } from '#present/playlists/playlist-file';
 import { WORK_KINDS } from '#tools/drills/page/homework/work-kinds';
 import { openTab, type Tab } from '#worker/testing/worlds';
 import { endState } from './end-state';
 import { restoreDatabases } from './release';
 import { RELEASE_0_6 as release, type ReleasedLesson, type ReleasedTry } from './release-0-6';
+import { expectWrittenWhole } from './upgraded';
 
 const { expected } = release;
 const LESSONS = [expected.lesson, ...expected.moreLessons];
@@ -92,6 +93,12 @@ describe.each([
     });
   });
 
+  test('gets no copies from opening that release’s file of all work', async () => {
+    const browser = await filled();
+    const report = reportOf(await browser.open(release.text('all.work.json')));
+    expect(report).toMatchObject({ title: 'Nothing was changed' });
+  });
+
   test('has the progress, the talks and the homework, and saves every text again', async () => {
     const browser = await filled();
     const stored = defined(release.storage.indexedDB.find(({ name }) => name === 'isrscope-work'));
@@ -100,7 +107,10 @@ describe.each([
     );
     expect(work).toHaveLength(13);
     await browser.visit((_tab, saved) => {
-      for (const [key, value] of work) expect(saved.read(key), key).toBe(value);
+      for (const [key, value] of work) {
+        const read = key.includes('playlist') ? readPlaylist : String;
+        expect(read(defined(saved.read(key))), key).toEqual(read(value));
+      }
     });
     const { text, leftOut } = await browser.save();
     expect(leftOut).toEqual([]);
@@ -151,7 +161,9 @@ describe('in an empty browser, from 702117fb', () => {
   });
 
   test.each(expected.places)('$link has its outcome', async ({ link, tryIt }) => {
-    await expectTry(openTab({ scenarios }), link, tryIt);
+    // The changelog has this upgrade step for a link to lesson 7's first Try it.
+    const moved = link.replace('deposed-leader-is-fenced/try-', 'isolated-leader/try-');
+    await expectTry(openTab({ scenarios }), moved, tryIt);
   });
 
   const { playlist, morePlaylists } = expected;
@@ -171,9 +183,7 @@ describe('in an empty browser, from 702117fb', () => {
     expect(talk.items.map(({ note }) => note)).toEqual(
       expect.arrayContaining([released.note, ...(released.keeps ?? [])]),
     );
-    expect(JSON.parse(writePlaylist(talk, talk.lessons.map(writeLesson)))).toEqual(
-      release.json(released.file),
-    );
+    expectWrittenWhole(talk, release.text(released.file));
     const { catalogue } = await openTab({ scenarios }).ask({ type: 'catalogue' });
     const known = catalogue.chapters.flatMap((chapter) => chapter.scenarios);
     const carried = talk.lessons.map(({ id }) => id);

@@ -40,7 +40,7 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
       if (tab === 'Invariants') await simulator.showDetail('Basic');
     }
   }
-  await simulator.open('#/kafka/planned-move/20');
+  await simulator.open('#/kafka/preferred-election-loses-record/20');
   expect(await violationsInBothThemes(page, STAGE), 'a rejection').toEqual([]);
   await simulator.open('#/kafka/one-crash-many-partitions/34');
   expect(await violationsInBothThemes(page, STAGE), 'the cluster view').toEqual([]);

@@ -55,9 +55,9 @@ test('no English is left in the main layout or its dialogs', async ({ simulator,
   await test.step('the first five scenarios, with their notes', async () => {
     const ids = [
       'shrink-recover-fence',
-      'three-predicates',
+      'isr-membership-conditions',
       'two-ways-acks-all-fails',
-      'captured-set',
+      'isr-captured-at-append',
       'min-insync',
     ];
     for (const id of ids) {

@@ -59,9 +59,9 @@ test('a search is kept in the URL, and Back returns to its results', async ({
 }) => {
   await simulator.open('#/library?q=KIP+101');
   const results = page.getByTestId('search-results').getByRole('link');
-  await expect(results.and(page.locator('[data-scenario="cut-to-high-watermark"]'))).toContainText(
-    'Kafka 4.4 with 1 older rule',
-  );
+  await expect(
+    results.and(page.locator('[data-scenario="truncation-to-high-watermark"]')),
+  ).toContainText('Kafka 4.4 with 1 older rule');
   await page.getByRole('searchbox').fill('walrus');
   await expect(page.getByText('Nothing matches “walrus”.')).toBeVisible();
   await page.getByRole('button', { name: 'FENCED_LEADER_EPOCH' }).click();
@@ -85,7 +85,7 @@ test('the home page leads to the chapter, and Learn lists the course', async ({
     await simulator.open('');
     await page.getByRole('link', { name: /chapter 6/ }).click();
     await expect(page.getByTestId('exercises').getByRole('button')).toHaveCount(3);
-    await expect(page.locator('a[data-scenario="captured-set"]')).toBeVisible();
+    await expect(page.locator('a[data-scenario="isr-captured-at-append"]')).toBeVisible();
     expect(await violationsInBothThemes(page)).toEqual([]);
     await page.getByRole('link', { name: /^acks=all is rejected/ }).click();
     await expect(simulator.stage).toContainText('NOT_ENOUGH_REPLICAS');

@@ -3,8 +3,8 @@ import { codeOf } from '#tools/drills/homework/homework-format';
 
 /** The route of a homework with one drill. */
 export async function homeworkHash(): Promise<string> {
-  const tasks = [{ kind: 'drill', id: 'paged-again' }] as const;
-  return `#/homework/${await codeOf({ format: 'isrscope-homework/1', title: '', tasks })}`;
+  const tasks = [{ kind: 'drill', id: 'paged-again', version: 3 }] as const;
+  return `#/homework/${await codeOf({ title: '', tasks })}`;
 }
 
 /** Enters a name and gives the right answer. */

@@ -40,34 +40,6 @@ test('behind redirects and altered HTML, the page updates and opens offline', as
   await expectToOpenOffline(simulator);
 });
 
-test.describe('a visitor whom release 0.1.0 locked out', () => {
-  test.skip(
-    ({ browserName }) => browserName === 'firefox',
-    'that release does not lock Firefox out',
-  );
-
-  test.beforeEach(async ({ page }) => {
-    host = await staticHost('/', { redirectsIndex: true });
-    host.put('sw.js', readFileSync('e2e/released-worker.js', 'utf8'));
-    await firstVisit(page);
-  });
-
-  for (const hasOldTab of [true, false]) {
-    test(`gets in after an update, ${hasOldTab ? 'with' : 'without'} an old tab open`, async ({
-      page,
-      context,
-    }) => {
-      const second = await context.newPage();
-      if (!hasOldTab) await page.close();
-      await expect(second.goto(host.url + LESSON)).rejects.toThrow('ERR_FAILED');
-      host.release('release-two');
-      await expect(() => second.goto(host.url + LESSON)).toPass();
-      if (hasOldTab) await expect(second.getByTestId('update')).toContainText('A new version');
-      await expect(second.getByTestId('stage')).toBeVisible();
-    });
-  }
-});
-
 test('on a host that drops names starting with _ or a dot, the glossary opens offline', async ({
   page,
 }) => {

@@ -107,11 +107,11 @@ test('recordings are named in the script, reported if missing, and read as peopl
     '3',
   ];
   expect((await record(out, [...args, '--script'])).text).toContain(
-    '02-start.wav\nThe ISR is full.',
+    '\nstart.wav\nThe ISR is full.',
   );
   const tone = (seconds: number, ...options: string[]): Buffer =>
     run('ffmpeg', '-f', 'lavfi', '-i', `sine=d=${seconds}`, ...options);
-  tone(3, '-ac', '2', '-ar', '96000', '-c:a', 'pcm_s24le', join(folder, '01-title.wav'));
+  tone(3, '-ac', '2', '-ar', '96000', '-c:a', 'pcm_s24le', join(folder, 'title.wav'));
   // The silence around this one is trimmed, apart from 0.15 s.
   tone(
     1.85,
@@ -121,15 +121,15 @@ test('recordings are named in the script, reported if missing, and read as peopl
     '8000',
     '-c:a',
     'pcm_f32le',
-    join(folder, '02-start.wav'),
+    join(folder, 'start.wav'),
   );
   const missing = await record(out, args);
   expect(missing.code).toBe(1);
-  expect(missing.text).toMatch(/missing.*\n.*03-a.wav\n.*04-b.wav\n.*05-closing.wav/);
+  expect(missing.text).toMatch(/missing.*\n.*\ba.wav\n.*\bb.wav\n.*\bclosing.wav/);
   expect(existsSync(out)).toBe(false);
 
   // A program that writes to a pipe cannot fill in the lengths, and leaves them at their maximum or at zero.
-  writeFileSync(join(folder, '03-a.wav'), tone(7, '-f', 'wav', '-'));
+  writeFileSync(join(folder, 'a.wav'), tone(7, '-f', 'wav', '-'));
   const streamed = tone(2, '-f', 'wav', '-');
   for (const at of [4, streamed.indexOf('data') + 4]) streamed.writeUInt32LE(0, at);
   writeFileSync(join(folder, '04-b.wav'), streamed);
@@ -153,7 +153,7 @@ test('a talk with a figure of the essay has a script without --join', async () =
   const items = [{ modelId: 'kafka', scenarioId: 'invent-copies-one', beat: 'outcome' }];
   const result = await record(out, [saved('talk.json', { title: 'A talk', items }), '--script']);
   expectSuccess(result);
-  expect(result.text).toContain('01-title.wav');
+  expect(result.text).toMatch(/^\S*\btitle\.wav$/m);
 });
 
 test('a failing speech program is reported before any frame is rendered', async () => {

@@ -275,21 +275,25 @@ test('the stage matches its reference screenshots @rest', async () => {
 
 test('--update adds a reference for a scenario that has none, and a difference is reported', async () => {
   const list = join(folder, 'references.json');
-  const args = ['two-clocks', '--check', '--pictures', folder];
+  const args = ['session-timeout-versus-lag-time', '--check', '--pictures', folder];
   writeFileSync(list, '[]');
   const missing = await record(args);
   expect(missing.code).toBe(1);
-  expect(missing.text).toContain('two-clocks has no reference screenshot');
+  expect(missing.text).toContain('session-timeout-versus-lag-time has no reference screenshot');
 
   expectSuccess(await record([...args, '--update']));
-  expect(readdirSync(folder).sort()).toEqual(['references.json', 'two-clocks.png']);
+  expect(readdirSync(folder).sort()).toEqual([
+    'references.json',
+    'session-timeout-versus-lag-time.png',
+  ]);
   expectSuccess(await record(args));
 
   writeFileSync(list, readFileSync(list, 'utf8').replace(/"position": \d+/, '"position": 0'));
   const { code, text } = await record(args);
   expect(code).toBe(1);
   expect(text).toContain('Screenshots compared: 1, different: 1');
-  const [, image = ''] = /two-clocks: \d+ pixels differ, see (\S+)/.exec(text) ?? [];
+  const [, image = ''] =
+    /session-timeout-versus-lag-time: \d+ pixels differ, see (\S+)/.exec(text) ?? [];
   expect(readFileSync(image).subarray(1, 4).toString()).toBe('PNG');
 });
 

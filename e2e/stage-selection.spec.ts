@@ -10,7 +10,7 @@ function mark(simulator: SimulatorPage, name: RegExp): Locator {
 
 test('arrow keys move through the messages and logs of the stage', async ({ simulator }) => {
   await test.step('messages that travel together can each be clicked, and Down goes to the next', async () => {
-    await simulator.open('#/kafka/second-fetch/5');
+    await simulator.open('#/kafka/commit-takes-two-fetches/5');
     const messages = simulator.stage.getByTestId('fetch');
     await expect(messages).toHaveCount(2);
     for (const message of await messages.all()) {

@@ -99,7 +99,7 @@ async function tamper(page: Page, ending: string, change: string): Promise<void>
               const text = isText ? value.result : JSON.stringify(value.result);
               const changed =
                 code === 'newer'
-                  ? text.replace('"version":1', '"version":99')
+                  ? text.replace('"version":', '"version":9')
                   : code === 'damaged'
                     ? '{"nonsense":true}'
                     : text.replace('kept', 'other');

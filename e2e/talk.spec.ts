@@ -1,3 +1,4 @@
+import { linkCode } from '#files/link-code';
 import { violationsInBothThemes } from './axe';
 import {
   askWhatIf,
@@ -111,7 +112,7 @@ test('the audience decides, and either window scrubs and replays the consequence
   await page.keyboard.press('r');
   await expect(presenter.getByRole('slider')).toHaveValue('100');
   await presenter.keyboard.press('ArrowRight');
-  await expect(audienceCaption(page)).toContainText('Broker 1 crashes');
+  await expect(audienceCaption(page)).toContainText('The shop hears');
   await page.keyboard.press('1');
   await expect(presenter.getByTestId('notes')).toContainText('We lose the three old orders');
   await page.keyboard.press('End');
@@ -122,11 +123,12 @@ test('a Try it waits for a guess, has its cards, and leaves the arrow keys to th
   simulator,
   page,
 }) => {
-  await simulator.open('#/playlists/talk-15');
-  await page
-    .getByRole('button', { name: /Try it/ })
-    .last()
-    .click();
+  const items = [
+    { modelId: 'kafka', scenarioId: 'isolated-leader', beat: 'try' },
+    { slide: 'summary', heading: 'What to remember' },
+  ];
+  await simulator.open(`#/playlists/${await linkCode(JSON.stringify({ items }))}`);
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(audienceCaption(page)).toContainText('Make a guess');
   await expect(page.getByTestId('try-result').or(page.getByTestId('region'))).toHaveCount(0);
   await page.keyboard.press('ArrowRight');

@@ -82,7 +82,7 @@ test('on a phone nothing covers the stage or leaves the screen', async ({ simula
   });
 
   await test.step('on a phone the ring of every message is whole', async () => {
-    await simulator.open('#/kafka/a-late-answer/24');
+    await simulator.open('#/kafka/stale-fetch-response/24');
     const messages = simulator.stage.locator('[role="button"][data-testid="flight"]');
     await expect(messages).not.toHaveCount(0);
     for (const message of await messages.all()) {
@@ -139,7 +139,7 @@ test('bars and messages leave the stage and the branches in view', async ({ simu
 
 test('long texts fit the top bar and the inspector', async ({ simulator, page }) => {
   await test.step('the top bar has room for the whole title', async () => {
-    await simulator.open('#/kafka/two-rounds/76');
+    await simulator.open('#/kafka/two-truncation-rounds/76');
     for (const width of [1366, 1280, 1200, 1024]) {
       await page.setViewportSize({ width, height: 720 });
       await expect.poll(() => cutOff(simulator.title)).toBe(0);
@@ -152,7 +152,7 @@ test('long texts fit the top bar and the inspector', async ({ simulator, page })
   await page.setViewportSize({ width: 1280, height: 720 });
 
   await test.step('describe has two lines, which scroll or wrap in the panel', async () => {
-    await simulator.open('#/kafka/two-rounds/76');
+    await simulator.open('#/kafka/two-truncation-rounds/76');
     await simulator.tab('Client view');
     const lines = page.getByTestId('describe');
     expect(await cutOff(lines)).toBe(0);

@@ -27,7 +27,7 @@ function handleOf(target: unknown): object {
 function newPage(): object {
   let position = 0;
   const recording = {
-    catalogue: () => ({ chapters: [{ scenarios: [{ id: 'two-clocks' }] }] }),
+    catalogue: () => ({ chapters: [{ scenarios: [{ id: 'session-timeout-versus-lag-time' }] }] }),
     open: (id: string) => ({ ...SCRIPT, scenario: { ...SCRIPT.scenario, id } }),
     showStage: (view: { position: number }) => ({ position } = view),
     show,
@@ -66,7 +66,7 @@ test.each([
   [
     'a failure names scenario, video frame and frame',
     false,
-    /^two-clocks, video frame [1-9]\d* of \d+ \(frame 2 of the run\): broken$/,
+    /^session-timeout-versus-lag-time, video frame [1-9]\d* of \d+ \(frame 2 of the run\): broken$/,
   ],
   ['a stop ends the recording', true, 'stopped'],
 ])('%s, and leaves no file behind', async (_, isStopped, message) => {
@@ -75,8 +75,8 @@ test.each([
     if (position > 1 && !isStopped) throw new Error('broken');
     if (position > 1) stop.abort(new Error('stopped'));
   });
-  const options = optionsOf(['two-clocks', '--out', root]);
-  const names = { subjects: ['two-clocks'], playlist: null };
+  const options = optionsOf(['session-timeout-versus-lag-time', '--out', root]);
+  const names = { subjects: ['session-timeout-versus-lag-time'], playlist: null };
   await expect(recordScenarios(site, options, names, stop.signal)).rejects.toThrow(message);
   expect(writer.frame).toHaveBeenCalled();
   expect(writer.stop).not.toHaveBeenCalled();
@@ -88,22 +88,23 @@ test('--update adds a reference for a scenario that has none, and a difference i
   const check = (...more: string[]) =>
     checkScreenshots(
       { ...site, root },
-      optionsOf(['two-clocks', '--check', '--pictures', root, ...more]),
+      optionsOf(['session-timeout-versus-lag-time', '--check', '--pictures', root, ...more]),
       new AbortController().signal,
     );
   const list = join(root, 'references.json');
   writeFileSync(list, '[]');
   expect(await check()).toEqual([
-    expect.stringContaining('two-clocks has no reference screenshot'),
+    expect.stringContaining('session-timeout-versus-lag-time has no reference screenshot'),
   ]);
 
   expect(await check('--update')).toEqual([]);
-  expect(readdirSync(root)).toContain('two-clocks.png');
+  expect(readdirSync(root)).toContain('session-timeout-versus-lag-time.png');
   expect(await check()).toEqual([]);
 
   writeFileSync(list, readFileSync(list, 'utf8').replace(/"position": \d+/, '"position": 0'));
   const [, image = ''] =
-    /two-clocks: \d+ pixels differ, see (\S+)/.exec((await check()).join()) ?? [];
+    /session-timeout-versus-lag-time: \d+ pixels differ, see (\S+)/.exec((await check()).join()) ??
+    [];
   expect(log).toHaveBeenLastCalledWith('Screenshots compared: 1, different: 1');
   expect(readFileSync(join(root, image)).subarray(1, 4).toString()).toBe('PNG');
 });

@@ -4,7 +4,7 @@ import { designFragment } from '#content/essay/design-link';
 import { keyTable } from '#app/shell/key-table';
 import { readRoute } from '#app/ui/routes/route';
 import { CLI_TOOLS } from '#cli/tools';
-import { SCENARIO_ALIASES } from '#input/scenario-aliases';
+import { RENAMED_SCENARIOS } from '#migrations/renamed';
 import type { Tool } from '#input/tool';
 import { LANGUAGE_CODES } from '#i18n/languages';
 import { code, codeList, meanings, page, table } from './markdown';
@@ -50,10 +50,7 @@ export function urlsPage(): string {
           code(`learn/invent/#${designFragment({ design: KAFKA_DESIGN, day: 'last-copy' })}`),
           'A design on a bad day, in the essay’s last figure. This needs JavaScript.',
         ],
-        [
-          '`learn/slow-follower/`, `learn/minikafka/ID/`',
-          'A scenario, by its alias if it has one.',
-        ],
+        ['`learn/slow-follower/`, `learn/minikafka/ID/`', 'A scenario.'],
         [
           '`learn/slow-follower/#step-before`, `learn/leader-failover/#section-try`',
           'One of its sections.',
@@ -75,11 +72,11 @@ export function urlsPage(): string {
         values.map(code).join(', '),
       ]),
     ),
-    '## Aliases of scenarios',
-    'A URL and the command line take either name. Files, storage, embed messages and videos have the id.',
+    '## Former ids of scenarios',
+    'URLs, files and the command line also accept the id that a scenario had up to 0.6.',
     table(
-      ['Id', 'Alias'],
-      [...SCENARIO_ALIASES].map((names) => names.map(code)),
+      ['Former id', 'Id'],
+      [...RENAMED_SCENARIOS].map((names) => names.map(code)),
     ),
   ]);
 }

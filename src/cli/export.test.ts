@@ -38,7 +38,11 @@ test.each([
   ['talk-15', '', { kind: 'ready-made-talk', id: 'talk-15' }],
   ['https://example.org/#/playlists/talk-30', '', { kind: 'ready-made-talk', id: 'talk-30' }],
   ['kafka/slow-follower', '', { kind: 'scenario', modelId: 'kafka' }],
-  ['-', PLAYLIST, { kind: 'playlist', text: PLAYLIST.replace(/,"note":"[^"]*"/, '') }],
+  [
+    '-',
+    PLAYLIST,
+    { kind: 'playlist', text: PLAYLIST.replace(/,"note":"[^"]*"/, '').replace('/1', '/8') },
+  ],
   ['-', EXPORTED_RUN, { kind: 'run', modelId: 'minikafka', title: 'Café €5' }],
 ])('exports %s (%#)', async (name, stdin, subject) => {
   expect(await exported(name, stdin)).toMatchObject(subject);

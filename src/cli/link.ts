@@ -3,7 +3,6 @@ import { linkCode } from '#files/link-code';
 import { LONG_LINK } from '#input/share-code';
 import { outgoingTalk, type Sending } from '#files/outgoing';
 import type { Source } from '#files/read-file';
-import { linkNameOf } from '#input/scenario-aliases';
 import { shareCodeOf } from '#worker/links/write-link';
 import { warnOfReach } from './link-warning';
 import { DEFAULT_PAGE_URL } from './serve';
@@ -81,8 +80,7 @@ async function runHash(
       `--frame is “${wanted ?? ''}”, but must be "end" or a number from 0 to ${last}.`,
     );
   }
-  if ('scenario' in playable)
-    return `/${track.modelId}/${linkNameOf(playable.scenario.id)}/${frame}`;
+  if ('scenario' in playable) return `/${track.modelId}/${playable.scenario.id}/${frame}`;
   const code = await shareCodeOf(linkContentOf(playable, track), track, frame);
   if (code === null) throw tooLarge();
   return `/${track.modelId}/${code}`;

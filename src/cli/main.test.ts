@@ -234,6 +234,10 @@ test('record takes a Try it by its link, by its position and from a playlist', a
     subjects: [sweep, lesson],
     playlist: { chapters: [{ id: sweep.id }, { id: lesson }] },
   });
+  for (const prefix of ['', 'kafka/', 'https://tools.example/#/kafka/'])
+    expect(await recorded(`${prefix}leader-and-followers/try2-5-1`)).toMatchObject({
+      subjects: [{ id: 'leader-and-followers.try-1', tryAt: 'try-5-1', namedAt: 'try2-5-1' }],
+    });
   expect((await cli(['record', 'slow-follower/try'])).stderr).toContain('has no Try it');
 });
 

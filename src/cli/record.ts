@@ -5,8 +5,9 @@ import { readAs, type Source } from '#files/read-file';
 import { fileNameOf } from '#i18n/file-name';
 import { isSlide } from '#lessons/playlist';
 import type { Scenario } from '#lessons/scenario';
-import { readTryPosition } from '#input/try-position';
-import { optionsOf, tryItNamed } from '#lessons/try-it/try-it';
+import { readTryPosition, TRY_LABEL } from '#input/try-position';
+import { optionsOf } from '#lessons/try-it/try-it';
+import { upgradeLabel } from '#migrations/renamed';
 import { differs } from '#worker/links/checksum';
 import { checkProblems, inputOf, playablesIn, replay, type Playable } from './sources';
 import {
@@ -60,12 +61,12 @@ async function resolveNames(names: readonly string[], context: Context): Promise
       subjects.push(route?.hash ?? name);
       continue;
     }
-    const { base, tryAt } = splitPosition(name);
+    const { base, tryAt, namedAt } = splitPosition(name);
     const input = await inputOf(base, context);
     const wholes: Whole[] = [];
     for (const playable of await playablesIn(input, context))
       wholes.push(await wholeOf(playable, taken, context));
-    if (tryAt !== null) subjects.push(...wholes.map((whole) => namedTry(whole, tryAt)));
+    if (tryAt !== null) subjects.push(...wholes.map((whole) => namedTry(whole, tryAt, namedAt)));
     else if ('source' in input && input.source.kind === 'playlist') {
       const listed = resolvePlaylist(input.source, wholes);
       subjects.push(...listed.subjects);
@@ -76,13 +77,14 @@ async function resolveNames(names: readonly string[], context: Context): Promise
 }
 
 /** The position of a Try it at the end of a link or a name, and what names its lesson. */
-function splitPosition(name: string): { base: string; tryAt: string | null } {
+function splitPosition(name: string): { base: string; tryAt: string | null; namedAt: string } {
   const route = linkRouteOf(name);
   const slash = name.lastIndexOf('/');
   const at = route === null ? name.slice(slash + 1) : (route.hash.split(/[/?]/)[3] ?? '');
-  if (slash < 1 || readTryPosition(at) === null || existsSync(name))
-    return { base: name, tryAt: null };
-  return { base: route === null ? name.slice(0, slash) : name, tryAt: at };
+  const label = upgradeLabel((route?.id ?? name.split('/').at(-2) ?? '').toLowerCase(), at);
+  if (slash < 1 || readTryPosition(label) === null || existsSync(name))
+    return { base: name, tryAt: null, namedAt: at };
+  return { base: route === null ? name.slice(0, slash) : name, tryAt: label, namedAt: at };
 }
 
 /** A scenario becomes its id. The video of a run or a lesson is named after its file. */
@@ -120,18 +122,18 @@ async function wholeOf(playable: Playable, taken: Set<string>, context: Context)
 /** Null unless the label is a position of the lesson's Try it. Positions that differ only in the slider share a video. */
 function tryOf({ subject, scenario }: Whole, tryAt: string): TryToRecord | null {
   const position = readTryPosition(tryAt);
-  const tryIt = position && scenario ? tryItNamed(scenario, position.name) : undefined;
+  const tryIt = scenario?.tryIt;
   if (position === null || tryIt === undefined) return null;
   const option = position.option ?? tryIt.switch?.start ?? optionsOf(tryIt)[0] ?? null;
-  const id = `${idOf(subject)}.${position.name}${option === null ? '' : `-${option}`}`;
+  const id = `${idOf(subject)}.${TRY_LABEL}${option === null ? '' : `-${option}`}`;
   return { id, lesson: subject, tryAt };
 }
 
 /** A lesson without a Try it can have an ordinary step with such a label. */
-function namedTry(whole: Whole, label: string): Subject {
+function namedTry(whole: Whole, label: string, namedAt: string): Subject {
   const { subject, scenario } = whole;
   const found = tryOf(whole, label);
-  if (found !== null) return found;
+  if (found !== null) return { ...found, namedAt };
   if (scenario?.start.label === label || scenario?.steps.some(({ beat }) => beat?.label === label))
     return subject;
   throw new CliError(`“${idOf(subject)}” has no Try it. Leave out “/${label}” to record its run.`);

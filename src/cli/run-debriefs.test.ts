@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest';
-import { readAs } from '#files/read-file';
-import { openTrack } from '#models/load';
 import { cli } from './testing/terminal';
 
 const wait = (ms: number) => ({ type: 'advanceClock', ms });
@@ -85,64 +83,5 @@ test('a run without an outcome says so', async () => {
   expect(await outcomesOf(file)).toEqual([]);
   expect((await run(file, '--explain')).at(-1)).toMatch(
     /^No record was lost, duplicated or reordered/,
-  );
-});
-
-/** Broker 1's response for “a” never arrives, and five more records follow on the same connection. */
-function lostResponse(config: object, loss: readonly object[], repair: readonly object[] = []) {
-  const send = (value: string) => ({ type: 'send', client: 'p', value });
-  const later = ['b', 'c', 'd', 'e', 'f'].flatMap((value) => [send(value), wait(1_000)]);
-  return {
-    config: {
-      kafka: { orderedConnections: false },
-      clients: { producers: [{ client: 'p', config }] },
-    },
-    commands: [wait(2_000), send('a'), ...loss, wait(1_000), ...repair, ...later, wait(30_000)],
-  };
-}
-
-const CUT = [{ type: 'setLink', from: 1, to: 'client', state: 'cut' }];
-const REPAIR = [{ type: 'reconnect', node: 1 }];
-
-test('a duplicate that needs unordered connections is not blamed on Kafka', async () => {
-  const text = (await run(lostResponse({}, CUT, REPAIR), '--explain')).join('\n');
-  expect(text).toMatch(
-    /“a” was written more than once.*“b” is acknowledged while the earlier “a”/s,
-  );
-  expect(text).toMatch(/Real Kafka cannot do this\..*orderedConnections=true/);
-  expect(text).toMatch(/\nA response overtook another, which real Kafka does not allow.*$/);
-});
-
-test('that is said too if the response was dropped by its id', async () => {
-  const { config, commands } = lostResponse({}, []);
-  const track = await openTrack(
-    'kafka',
-    readAs('run', { text: JSON.stringify({ config, commands }), name: null }).config,
-  );
-  track.perform({ type: 'advanceClock', ms: 2_000 });
-  track.perform({ type: 'send', client: 'p', value: 'a' });
-  const response = () => track.end.view.messages.find(({ kind }) => kind === 'ProduceReply');
-  while (response() === undefined) track.perform({ type: 'advanceClock', ms: 1 });
-  const loss = [...track.commands.slice(2), { type: 'dropMessage', message: response()?.id }];
-  expect((await run(lostResponse({}, loss), '--explain')).join('\n')).toContain(
-    'Real Kafka cannot',
-  );
-});
-
-test('a producer without idempotence writes a duplicate in real Kafka too', async () => {
-  const file = lostResponse({ 'enable.idempotence': false }, CUT, REPAIR);
-  const text = (await run(file, '--explain')).join('\n');
-  expect(text).toContain('“a” was written more than once.');
-  expect(text).not.toContain('Real Kafka');
-});
-
-test('the remedy for a duplicate is idempotence, also with acks=1', async () => {
-  const text = (await run(lostResponse({ acks: 1 }, CUT, REPAIR), '--explain')).join('\n');
-  expect(text).toContain('“a” was written more than once.');
-  expect(text).not.toContain('With acks=all');
-  const { config, commands } = lostResponse({ acks: 1 }, CUT, REPAIR);
-  const ordered = { config: { clients: config.clients }, commands };
-  expect((await run(ordered, '--explain')).join('\n')).toContain(
-    'With enable.idempotence=true, this',
   );
 });

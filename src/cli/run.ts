@@ -11,6 +11,7 @@ import { braces } from '#i18n/words';
 import { failedChecks } from '#lessons/check';
 import { invariantProblems } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
+import { earlierReleaseLabel } from '#migrations/label';
 import { FrameLines } from '#simulate/frame-lines';
 import { endStateOf, frameJson, partitionsOf } from '#simulate/run-json';
 import { storyOf } from '#simulate/story';
@@ -91,6 +92,8 @@ export async function printRun(
 ): Promise<boolean> {
   const lines = story && !isJson ? null : new FrameLines(isJson ? frameJson : eventLine);
   const track = await replay(playable, context, lines === null ? {} : { listen: lines.listen });
+  const label = earlierReleaseLabel(track.config);
+  if (label !== null) context.warn(`isrscope: ${label}`);
   if (lines === null) await context.print(storyLines(track));
   for (const batch of lines?.batchesOf(track) ?? []) await context.print(batch.join('\n'));
   const debriefs = explain ? await debriefsOf(track, isJson, context) : null;

@@ -20,14 +20,14 @@ import {
 } from '#files/read-file';
 import type { RunFile } from '#files/run-format';
 import { readShareCode, type Shared } from '#files/share-code';
-import { SCENARIO_ALIASES, scenarioIdOf } from '#input/scenario-aliases';
+import { RENAMED_SCENARIOS, upgradeScenarioId } from '#migrations/renamed';
 import { toolFileKinds } from '#input/tool';
 import { isSlide, isStep, type PlaylistItem } from '#lessons/playlist';
 import type { Scenario } from '#lessons/scenario';
 import { scenarioLoaders } from '#content/scenario-loaders';
 import { MODELS } from '#models/index';
 import { replayInput, type ReplayOptions } from '#worker/runs/replay';
-import { tryNamesOf } from '#lessons/try-it/try-it';
+import { TRY_LABEL } from '#input/try-position';
 import { checkVariations } from '#worker/try-it/requests';
 import { figureLoaders } from '#worker/essay/figure-lessons';
 import { fileProblems, lessonIn } from '#worker/lessons/file-problems';
@@ -38,7 +38,7 @@ import { STORED_IN_BROWSER, wrongLinkError } from './link-advice';
 import { showingProgress } from './progress';
 import { CliError, codeOf, EXIT, type Context } from './subcommand';
 
-const SCENARIO_NAMES = [...scenarioLoaders.keys(), ...SCENARIO_ALIASES.values()];
+const SCENARIO_NAMES = [...scenarioLoaders.keys(), ...RENAMED_SCENARIOS.keys()];
 
 /** Something that can be replayed or recorded. `label` names its file in messages. */
 export type Playable =
@@ -123,7 +123,7 @@ function warnAboutItems(
       steps: [
         lesson.start,
         ...lesson.steps.flatMap(({ beat }) => beat ?? []),
-        ...tryNamesOf(lesson).map((name) => ({ label: name })),
+        ...(lesson.tryIt ? [{ label: TRY_LABEL }] : []),
       ],
     }));
   for (const [index, item] of items.entries()) {
@@ -240,11 +240,11 @@ export function fileError(
   return error instanceof InputError ? new CliError(locate(error, text).sentence(label)) : error;
 }
 
-/** Accepts an id or an alias such as `slow-follower`, and `kafka/slow-follower` as in a URL. */
+/** Accepts an id such as `slow-follower`, and `kafka/slow-follower` as in a URL. */
 async function scenarioNamed(arg: string): Promise<Scenario | undefined> {
   const model = MODELS.find(({ id }) => arg.startsWith(`${id}/`));
   const name = model === undefined ? arg : arg.slice(model.id.length + 1);
-  return await scenarioLoaders.get(scenarioIdOf(matchingName(name, SCENARIO_NAMES) ?? ''))?.();
+  return await scenarioLoaders.get(upgradeScenarioId(matchingName(name, SCENARIO_NAMES) ?? ''))?.();
 }
 
 function notFound(arg: string): CliError {

@@ -85,6 +85,8 @@ export interface TryToRecord {
   readonly id: string;
   readonly lesson: string | RunToRecord;
   readonly tryAt: string;
+  /** The position as the command line named it, which can be a former label. */
+  readonly namedAt?: string;
 }
 
 /** What a subcommand may use of the outside world. Tests pass their own. */

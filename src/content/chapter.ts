@@ -2,7 +2,7 @@
 
 /** One scenario for each of the chapter's learning objectives, in their order. */
 export const OBJECTIVES = [
-  { id: 'three-predicates', symptom: 'far' },
+  { id: 'isr-membership-conditions', symptom: 'far' },
   { id: 'two-ways-acks-all-fails', symptom: 'shrink' },
   { id: 'min-insync', symptom: 'one copy' },
   { id: 'fence-a-stale-leader', symptom: 'promote' },

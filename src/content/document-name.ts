@@ -1,8 +1,6 @@
-import { scenarioIdOf } from '#input/scenario-aliases';
-
-/** The id of the scenario in a document such as `./course/leader-failover.md`, which is named after its URL. */
+/** The id of the scenario in a document such as `./course/leader-failover.md`. */
 export function idOfDocument(path: string): string {
-  return scenarioIdOf(path.replace(/.*[\\/]/, '').replace(/\..*/, ''));
+  return path.replace(/.*[\\/]/, '').replace(/\..*/, '');
 }
 
 /** What `import.meta.glob` found, by the id of its scenario. */

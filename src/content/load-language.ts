@@ -2,7 +2,6 @@ import type { Language } from '#i18n/languages';
 import type { ScenarioTexts } from '#i18n/lesson-texts';
 import { loadLanguage } from '#i18n/load';
 import type { Chosen } from '#i18n/texts';
-import { linkNameOf } from '#input/scenario-aliases';
 
 const translations = import.meta.glob<ScenarioTexts>('../locales/*/lessons/*.md', {
   import: 'default',
@@ -11,6 +10,6 @@ const translations = import.meta.glob<ScenarioTexts>('../locales/*/lessons/*.md'
 /** Loads a language together with its translations of the scenarios, for the worker. */
 export function loadLanguageAndLessons(language: Language): Promise<Chosen> {
   return loadLanguage(language, (id) =>
-    translations[`../locales/${language}/lessons/${linkNameOf(id)}.md`]?.(),
+    translations[`../locales/${language}/lessons/${id}.md`]?.(),
   );
 }

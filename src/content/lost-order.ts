@@ -7,7 +7,7 @@ export const ORDER = 'd';
 
 export function orderCluster(acks: string): KafkaConfig {
   return {
-    ...kafkaCluster({ kafka: { startAtRest: true } }),
+    ...kafkaCluster(),
     clients: { producers: [{ client: 'producer', config: { acks } }], consumers: [] },
   };
 }

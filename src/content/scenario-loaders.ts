@@ -1,4 +1,3 @@
-import { scenarioIdOf } from '#input/scenario-aliases';
 import type { Scenario } from '#lessons/scenario';
 import { translateScenario } from '#i18n/texts';
 import { COURSE } from './course/order';
@@ -14,7 +13,7 @@ const documents = byScenario(
 const places = [
   ...COURSE.map((id, at) => ({ id, number: `${at + 1}`, chapter: 'The course' as const })),
   ...SCENARIO_ORDER.flatMap(({ chapter, prefix, names }) =>
-    names.map((name, at) => ({ id: scenarioIdOf(name), number: `${prefix}.${at + 1}`, chapter })),
+    names.map((id, at) => ({ id, number: `${prefix}.${at + 1}`, chapter })),
   ),
 ];
 

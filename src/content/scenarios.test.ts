@@ -15,7 +15,6 @@ import type { Frame } from '#engine/frame';
 import { lessonStepsOf, failedChecks, commandNumberOfLabel } from '#lessons/check';
 import { scenarios } from './catalogue';
 import { testDataOf } from './course/testing/lesson-data';
-import { linkNameOf } from '#input/scenario-aliases';
 import { SITUATIONS } from '#lessons/situations';
 import { probeCommand, sameValue } from '#lessons/probe';
 import experiment from './scenarios/minikafka/shrink-recover-fence.md';
@@ -107,13 +106,11 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
         );
         const right = question.choices.filter(({ answer }) => sameValue(answer, value));
         expect(right, question.ask).toHaveLength(1);
-        expect(right[0]?.ifOnly ?? right[0]?.feedback, question.ask).toBeUndefined();
+        expect(right[0]?.feedback, question.ask).toBeUndefined();
         const answers = question.choices.map(({ answer }) => JSON.stringify(answer));
         expect(new Set(answers).size, question.ask).toBe(answers.length);
-        for (const { answer, ifOnly, feedback } of question.choices) {
-          if (!sameValue(answer, value))
-            expect(feedback ?? ifOnly ?? '', question.ask).not.toBe('');
-          expect(ifOnly ?? '', question.ask).not.toMatch(/\b(were|would|could|had)\b/);
+        for (const { answer, feedback } of question.choices) {
+          if (!sameValue(answer, value)) expect(feedback ?? '', question.ask).not.toBe('');
         }
       });
     });
@@ -147,10 +144,7 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
       const questions = scenario.steps.flatMap(({ question }) =>
         question === undefined
           ? []
-          : [
-              question.ask,
-              ...question.choices.flatMap(({ ifOnly, feedback }) => [ifOnly, feedback]),
-            ],
+          : [question.ask, ...question.choices.map(({ feedback }) => feedback)],
       );
       const texts = [...steps.map(({ step }) => step.text), scenario.title, scenario.summary];
       for (const text of [...texts, ...questions.filter((text) => text !== undefined)]) {
@@ -208,7 +202,7 @@ describe('the chapters', () => {
 function goldenOf({ id, modelId, chapter }: Scenario, text: string): string | undefined {
   const mayWrite = process.env.CI === undefined;
   if (chapter !== 'The course') {
-    const file = new URL(`scenarios/${modelId}/golden/${linkNameOf(id)}.txt`, import.meta.url);
+    const file = new URL(`scenarios/${modelId}/golden/${id}.txt`, import.meta.url);
     if (mayWrite && !existsSync(file)) writeFileSync(file, text);
     return readFileSync(file, 'utf8');
   }

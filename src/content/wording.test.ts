@@ -37,10 +37,7 @@ describe.each(
     const questions = scenario.steps.flatMap(({ question }) =>
       question === undefined
         ? []
-        : [
-            question.ask,
-            ...question.choices.map(({ ifOnly, feedback }) => feedback ?? ifOnly ?? ''),
-          ],
+        : [question.ask, ...question.choices.map(({ feedback }) => feedback ?? '')],
     );
     const texts = [
       scenario.title,

@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { scenarios } from './catalogue';
 import { TRANSLATED_ARTICLES } from './scenarios/order';
-import { linkNameOf } from '#input/scenario-aliases';
 import { CHAPTERS } from '#lessons/scenario';
 import { localizeScenario } from '#lessons/localize';
 import { charactersOf } from '#i18n/characters';
@@ -36,7 +35,7 @@ function textsOf(scenario: (typeof scenarios)[number]): readonly string[] {
       return [
         ...(step === undefined ? [] : [localized.step(step).name, localized.step(step).text]),
         ...(asked === null ? [] : [asked.ask]),
-        ...(asked?.choices.map(({ ifOnly, feedback }) => feedback ?? ifOnly ?? '') ?? []),
+        ...(asked?.choices.map(({ feedback }) => feedback ?? '') ?? []),
       ];
     }),
   ];
@@ -62,14 +61,14 @@ describe.each(translated)('Chinese of $number $id', (scenario) => {
     expect(Object.keys(texts?.steps ?? {}).toSorted()).toEqual(labels.toSorted());
     for (const { beat: step, question } of entries) {
       const localized = step === undefined ? undefined : texts?.steps[step.label];
-      const reasons = question?.choices.map(({ ifOnly }) => ifOnly !== undefined);
-      expect(localized?.question?.ifOnly.map((reason) => reason !== null)).toEqual(reasons);
+      const reasons = question?.choices.map(({ feedback }) => feedback !== undefined);
+      expect(localized?.question?.feedback.map((reason) => reason !== null)).toEqual(reasons);
     }
   });
 });
 
 test('the scenarios on the high watermark, KIP-101 and the last replica have Chinese, as has every translated article', () => {
-  const names = translated.map(({ id }) => linkNameOf(id));
+  const names = translated.map(({ id }) => id);
   expect(TRANSLATED_ARTICLES.filter((name) => !names.includes(name))).toEqual([]);
   expect(names).toEqual(
     expect.arrayContaining([

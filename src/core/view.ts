@@ -164,7 +164,7 @@ export interface BrokerView<L = Log> {
   /** Present only while this replica waits for a slow log directory. */
   readonly slowIo?: SlowIoView | undefined;
   /** Present while the broker's fetcher has marked the partition as failed after an error (SF-10). */
-  readonly isDroppedByFetcher?: true | undefined;
+  readonly isDroppedByFetcher?: boolean | undefined;
 }
 
 /** A broker's state apart from its log, in a model with a controller. */

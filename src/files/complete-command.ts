@@ -1,5 +1,6 @@
 import { RUN_LIMIT_MS } from '#core/limits';
-import { booleanOf, isObject, type Fields } from './json';
+import { isObject, type Fields } from '#core/fields';
+import { booleanOf } from './json';
 
 /** For each command that has any: its defaults, and the spellings that its schema does not reveal. */
 const COMPLETIONS = new Map<unknown, (command: Fields) => Fields>([

@@ -5,7 +5,7 @@ import { whole } from '#input/schemas';
 import { validate } from '#input/validate';
 import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '#models/kafka/commands/client-settings';
 import { configSchema } from '#models/kafka/config-schema';
-import { isObject, type Fields } from './json';
+import { isObject, type Fields } from '#core/fields';
 import t from '#texts/files';
 import { foldName, likelyName, matchingName } from './names';
 import { fieldOf, normalize, readField, withoutField } from './normalize';

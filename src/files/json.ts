@@ -1,4 +1,5 @@
 import { printParseErrorCode, visit, type JSONPath, type JSONVisitor } from 'jsonc-parser';
+import { isObject } from '#core/fields';
 import { FileError, positionAt, type Position } from './file-error';
 import t from '#texts/files';
 import { foldName } from './names';
@@ -9,12 +10,6 @@ export const DEPTH_MAX = 32;
 
 function scan(text: string, visitor: JSONVisitor): void {
   visit(withPlainSpaces(text), visitor, { allowTrailingComma: true });
-}
-
-export type Fields = Readonly<Record<string, unknown>>;
-
-export function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** The boolean that a value spells, or null. */

@@ -1,7 +1,8 @@
 import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX, WORK_FILE_BYTES_MAX } from '#core/limits';
 import { toolFileKinds, type FileKind } from '#input/tool';
 import { LESSON_BYTES_MAX } from '#lessons/lesson-limits';
-import type { Fields } from './json';
+import { versionsOf } from '#migrations/versions';
+import type { Fields } from '#core/fields';
 import { readLesson } from './lesson-format';
 import { readPlaylistFields } from './playlist-format';
 import { readRun } from './run-format';
@@ -20,25 +21,25 @@ export type FieldReader<Result> = (
  */
 export const KINDS = {
   run: {
-    versions: [1, 2, 3, 4, 5, 6],
+    versions: versionsOf('run'),
     identifiedBy: 'commands',
     bytesMax: RUN_FILE_BYTES_MAX,
     read: readRun,
   },
   playlist: {
-    versions: [1, 2, 3, 4, 5, 6, 7, 8],
+    versions: versionsOf('playlist'),
     identifiedBy: 'items',
     bytesMax: PLAYLIST_BYTES_MAX,
     read: readPlaylistFields,
   },
   lesson: {
-    versions: [1, 2, 3, 4, 5, 6],
+    versions: versionsOf('lesson'),
     identifiedBy: 'steps',
     bytesMax: LESSON_BYTES_MAX,
     read: readLesson,
   },
   work: {
-    versions: [1],
+    versions: versionsOf('work'),
     identifiedBy: 'savedWork',
     bytesMax: WORK_FILE_BYTES_MAX,
     read: readWork,

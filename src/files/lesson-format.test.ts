@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
-import { withOneTryIt } from '#lessons/try-it/try-it';
 import { LESSON_COMMANDS_MAX } from '#lessons/lesson-limits';
 import { FileError } from './file-error';
 import { writeLesson } from './lesson-format';
@@ -25,7 +24,7 @@ function errorOf(changes: object) {
 }
 
 test.each(scenarios)('$id survives export and import unchanged', (scenario) => {
-  expect(read(writeLesson(scenario))).toEqual(withOneTryIt(scenario));
+  expect(read(writeLesson(scenario))).toEqual(scenario);
 });
 
 test('a hand-written lesson needs only its opening and its steps', async () => {

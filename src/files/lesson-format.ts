@@ -5,12 +5,12 @@ import { series } from '#i18n/words';
 import { validate } from '#input/validate';
 import { lessonSchema } from '#lessons/lesson-schema';
 import type { Scenario } from '#lessons/scenario';
-import { withOneTryIt } from '#lessons/try-it/try-it';
 import { checkTryIt } from '#lessons/try-it/check-try-it';
+import { upgradeLesson } from '#migrations/lesson';
+import { newestFormat } from '#migrations/versions';
 import { modelOf } from '#models/index';
 import { checkCommandTypes } from './command-types';
-import type { Fields } from './json';
-import { lessonVersionOf } from './lesson-version';
+import type { Fields } from '#core/fields';
 import t from '#texts/lesson-file';
 import { fieldOf, normalize } from './normalize';
 import { withNumericAnswers } from './quoted-answers';
@@ -21,7 +21,7 @@ import { titleOf } from './title';
  * Reads the fields of a lesson file other than `format`. Throws InputError if they are malformed. A question without a
  * right choice or a reference to a missing step is not malformed: lessons/problems.ts reports those.
  */
-export function readLesson(fields: Fields, fileName: string | null): Scenario {
+export function readLesson(fields: Fields, fileName: string | null, version: number): Scenario {
   const given = fieldOf(fields, 'steps');
   if (Array.isArray(given)) {
     const commands = given.map((entry) => fieldOf(entry, 'command'));
@@ -31,7 +31,7 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
       (index) => `steps[${index}].command`,
     );
   }
-  const typed = normalize(lessonSchema, fields, '') as Fields;
+  const typed = normalize(lessonSchema, upgradeLesson(fields), '') as Fields;
   const { title } = typed;
   const lesson = validate(
     lessonSchema,
@@ -48,12 +48,13 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
   );
   checkUnique(lesson);
   const opensAt = 'opensAt' in typed ? lesson.opensAt : lesson.start.label;
+  const configOf = (config: unknown) => readConfig(modelOf(lesson.modelId), config, { version });
   const read = {
     ...lesson,
     opensAt,
-    config: readConfig(modelOf(lesson.modelId), lesson.config),
+    config: configOf(lesson.config),
     ...(lesson.tryIt?.config !== undefined && {
-      tryIt: { ...lesson.tryIt, config: readConfig(modelOf(lesson.modelId), lesson.tryIt.config) },
+      tryIt: { ...lesson.tryIt, config: configOf(lesson.tryIt.config) },
     }),
     steps: lesson.steps.map(withNumericAnswers),
     ...(lesson.unplaced !== undefined && { unplaced: lesson.unplaced.map(withNumericAnswers) }),
@@ -65,9 +66,8 @@ export function readLesson(fields: Fields, fileName: string | null): Scenario {
 }
 
 /** A lesson as the text of a file. Each step is one line, so that two files can be compared by line. */
-export function writeLesson(scenario: Scenario): string {
-  const lesson = withOneTryIt(scenario);
-  const format = `isrscope-lesson/${lessonVersionOf(lesson)}`;
+export function writeLesson(lesson: Scenario): string {
+  const format = newestFormat('lesson');
   const fields = Object.entries({ format, ...lesson }).map(([name, value]) => {
     const isLong =
       ['steps', 'unplaced', 'afterEnd', 'checks'].includes(name) && Array.isArray(value);

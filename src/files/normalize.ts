@@ -4,7 +4,8 @@ import { recordValue } from '#input/schemas';
 import { validate } from '#input/validate';
 import { anyCommand } from '#models/command-schema';
 import { completeCommand } from './complete-command';
-import { booleanOf, isObject, type Fields } from './json';
+import { isObject, type Fields } from '#core/fields';
+import { booleanOf } from './json';
 import t from '#texts/files';
 import { likelyName, matchingName } from './names';
 
@@ -108,23 +109,6 @@ export function fieldOf(fields: unknown, name: string): unknown {
 export function withoutField(fields: Fields, name: string): Fields {
   const omitted = matchingName(name, Object.keys(fields));
   return Object.fromEntries(Object.entries(fields).filter(([key]) => key !== omitted));
-}
-
-/**
- * Fills in the fields that a normalized value omits. An object that has all its required fields is taken as it is: an
- * exported file omits an optional field in order to get the behaviour from before that field existed.
- */
-export function withDefaults(schema: v.GenericSchema, value: unknown, defaults: unknown): unknown {
-  const shape = shapeOf(schema);
-  if ('wrapped' in shape) return withDefaults(shape.wrapped, value, defaults);
-  if (!('entries' in shape) || !isObject(value) || !isObject(defaults)) return value;
-  const entries = Object.entries(shape.entries);
-  const isComplete = entries.every(([key, entry]) => key in value || isOptional(entry));
-  const filled: Record<string, unknown> = isComplete ? { ...value } : { ...defaults, ...value };
-  for (const [key, entry] of entries) {
-    if (key in value) filled[key] = withDefaults(entry, value[key], defaults[key]);
-  }
-  return filled;
 }
 
 function normalizeFields(

@@ -3,7 +3,7 @@ import { BROKERS_MAX } from '#core/limits';
 import { brokerList, whole } from '#input/schemas';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { defaultZoneNames, roundRobinPlacement } from '#models/kafka/zones/placement';
-import { isObject, type Fields } from './json';
+import { isObject, type Fields } from '#core/fields';
 import { fieldOf, readField, withoutField } from './normalize';
 
 const zoneCount = whole(1, BROKERS_MAX);

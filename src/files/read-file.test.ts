@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { MODELS } from '#models/index';
+import { settingsOf } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { rulesOf } from '#models/kafka/versions';
 import { scenarioRun } from '#worker/storage/run';
@@ -116,9 +117,18 @@ describe('defaults', () => {
     });
   });
 
-  test('add no optional field to a complete configuration', () => {
-    const config = { ...kafkaDefinition.defaultConfig, kafka: undefined };
-    expect(runOf({ config, commands: [] }).config).toEqual(config);
+  test('are today’s, unless an earlier release wrote the whole configuration', () => {
+    const { kafka, ...common } = kafkaDefinition.defaultConfig;
+    const orderOf = (format: string | undefined, config: object) =>
+      settingsOf(runOf({ format, config, commands: [] }).config).orderedConnections;
+    const whole = { ...common, kafka: { ...kafka, orderedConnections: undefined } };
+    for (const config of [common, whole]) {
+      expect(orderOf('isrscope-run/5', config)).toBe(false);
+      expect(orderOf('isrscope-run/6', config)).toBe(true);
+      expect(orderOf(undefined, config)).toBe(true);
+    }
+    for (const typed of [{}, { brokers: 3 }, { ...common, kafka: { linkMs: 3 } }])
+      expect(orderOf('isrscope-run/5', typed)).toBe(true);
   });
 
   test('accept the usual spellings of acks and of a switch', () => {

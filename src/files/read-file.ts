@@ -2,13 +2,8 @@ import { InputError } from '#core/model';
 import { number } from '#i18n/format';
 import { decodeText } from './decode';
 import { FileError, FormatVersionError } from './file-error';
-import {
-  isObject,
-  leadingFormat,
-  parseJsonWithComments,
-  positionOfField,
-  type Fields,
-} from './json';
+import { isObject, type Fields } from '#core/fields';
+import { leadingFormat, parseJsonWithComments, positionOfField } from './json';
 import { fileKinds, KINDS, type Content, type FieldReader, type Kind } from './kinds';
 import { textOfCode } from './link-code';
 import { linkRouteOf, type LinkRoute } from './link-route';

@@ -2,6 +2,8 @@ import * as v from 'valibot';
 import { BROKERS_MAX } from '#core/limits';
 import { InputError, type ClusterConfig } from '#core/model';
 import { validate } from '#input/validate';
+import { upgradeConfig } from '#migrations/config';
+import { NEWEST } from '#migrations/versions';
 import { commonConfigEntries } from '#models/common/config';
 import type { ModelDefinition } from '#models/common/model-definition';
 import { kafkaDefaults, settingsOf } from '#models/kafka/defaults';
@@ -14,38 +16,43 @@ import {
   rulesOf,
 } from '#models/kafka/versions';
 import { withBrokerList, withKafkaNames } from './config-shorthand';
-import { isObject, type Fields } from './json';
+import { isObject, type Fields } from '#core/fields';
 import checks from '#texts/config-checks';
 import t from '#texts/files';
-import { fieldOf, normalize, withDefaults, withoutField } from './normalize';
+import { fieldOf, normalize, withoutField } from './normalize';
 import { withPlacement } from './placement-shorthand';
 import { withTopicDefaults } from './topic-shorthand';
 
-/** The configuration in a run file, with the model's defaults for what the file omits. Throws InputError. */
-export function readConfig(
-  model: ModelDefinition,
-  typed: unknown,
-  base?: ClusterConfig,
-): ClusterConfig {
-  return validate(model.configSchema, completeConfig(model, typed, base), 'config');
+/** What a configuration is read with. */
+interface Origin {
+  /** It has the values for what the configuration omits. By default, it is the configuration of a new run. */
+  readonly base?: ClusterConfig;
+  /** The version of the file. */
+  readonly version?: number;
 }
 
-/** The configuration with the defaults from `base`, before its validation. */
+/** The configuration in a run file, with the model's defaults for what the file omits. Throws InputError. */
+export function readConfig(model: ModelDefinition, typed: unknown, origin?: Origin): ClusterConfig {
+  return validate(model.configSchema, completeConfig(model, typed, origin), 'config');
+}
+
+/** The same before its validation. */
 export function completeConfig(
   model: ModelDefinition,
   typed: unknown,
-  base = model.defaultConfig,
+  { base = model.defaultConfig, version: fileVersion = NEWEST.run }: Origin = {},
 ): unknown {
   const schema = model.configSchema;
   if (!isObject(typed)) return typed;
   const isKafka = model.id === kafkaDefinition.id;
   const { config, version } = isKafka ? withVersion(typed) : { config: typed, version: null };
   const listed = withBrokerList(config);
-  const given = normalize(
+  const normalized = normalize(
     schema,
     isKafka ? withPlacement(withKafkaNames(listed)) : listed,
     'config',
   ) as Fields;
+  const given = upgradeConfig(normalized, model.id, fileVersion);
   // The validation reports malformed brokers.
   const brokers = v.is(commonConfigEntries.brokers, given['brokers'])
     ? given['brokers']
@@ -56,7 +63,14 @@ export function completeConfig(
     ...(isKafka ? { kafka: kafkaSettings(base, brokers.slice(0, BROKERS_MAX), version) } : {}),
   };
   const completed = withTopicDefaults(withBothClientLists(given), { ...defaults, brokers });
-  return withDefaults(schema, completed, defaults);
+  return withDefaults(completed, defaults);
+}
+
+/** Fills in the fields that an object omits, at any depth. */
+function withDefaults(value: unknown, defaults: unknown): unknown {
+  if (!isObject(value) || !isObject(defaults)) return value;
+  const given = Object.entries(value).map(([key, own]) => [key, withDefaults(own, defaults[key])]);
+  return { ...defaults, ...Object.fromEntries(given) };
 }
 
 /** This is not among the defaults, which would give `clients` to a configuration that has none. */
@@ -68,10 +82,9 @@ function withBothClientLists(config: Fields): Fields {
 }
 
 function kafkaSettings(base: ClusterConfig, brokers: readonly number[], version: string | null) {
-  const { version: ofBase, ...settings } = settingsOf(base);
+  const settings = settingsOf(base);
   return {
     ...settings,
-    ...(version === null && ofBase !== undefined && { version: ofBase }),
     replicas: brokers,
     metadataMs: kafkaDefaults(brokers).metadataMs,
     behaviour: version === null ? settings.behaviour : rulesOf(version),

@@ -3,10 +3,11 @@ import type { Command } from '#core/command';
 import { TITLE_LENGTH_MAX } from '#core/limits';
 import type { ClusterConfig } from '#core/model';
 import { text } from '#input/schemas';
+import { upgradeScenarioId } from '#migrations/renamed';
 import { modelOf, MODELS } from '#models/index';
 import { commandList } from '#models/command-schema';
 import { checkCommandTypes, modelFor } from './command-types';
-import type { Fields } from './json';
+import type { Fields } from '#core/fields';
 import t from '#texts/files';
 import { fieldOf, readField } from './normalize';
 import { readConfig } from './run-config';
@@ -39,7 +40,7 @@ const headEntries = {
 const runFile = v.strictObject({ ...headEntries, commands: commandList });
 
 /** Reads the fields of a run file other than `format`. Throws InputError. */
-export function readRun(fields: Fields, fileName: string | null): RunFile {
+export function readRun(fields: Fields, fileName: string | null, version: number): RunFile {
   const given = fieldOf(fields, 'commands');
   if (Array.isArray(given)) {
     checkCommandTypes(given, fieldOf(fields, 'modelId'), (index) => `commands[${index}]`);
@@ -49,8 +50,8 @@ export function readRun(fields: Fields, fileName: string | null): RunFile {
   return {
     title: titleOf(title, fileName) ?? t().untitledRun,
     modelId,
-    scenarioId: scenarioId === '' ? null : (scenarioId ?? null),
-    config: readConfig(modelOf(modelId), config ?? {}),
+    scenarioId: scenarioId ? upgradeScenarioId(scenarioId) : null,
+    config: readConfig(modelOf(modelId), config ?? {}, { version }),
     commands,
   };
 }

@@ -30,14 +30,12 @@ test.each([
     'an SVG',
     withPicture(`data:image/svg+xml;base64,${btoa('<?xml version="1.0"?>\n<svg></svg>')}`),
   ],
-])('a slide with %s needs version 5 and opens unchanged', (_, fields) => {
-  expect(write(fields)).toContain('playlist/5');
+])('a slide with %s opens unchanged', (_, fields) => {
   expect(read(fields)).toEqual({ ...SLIDE, ...fields });
 });
 
-test('emptied fields leave a file that older releases open', () => {
+test('emptied fields are not written', () => {
   expect(write({ code: '', link: '' })).toBe(write({}));
-  expect(write({})).toContain('playlist/3');
 });
 
 test('a picture with the wrong type and with line breaks opens', () => {

@@ -1,6 +1,6 @@
 import type { KafkaConfig } from '#models/kafka/config-schema';
 import { defaultReplicationFactor } from '#models/kafka/topics/topic-setup';
-import { isObject, type Fields } from './json';
+import { isObject, type Fields } from '#core/fields';
 
 /** Fills in what the topics of a normalized configuration omit. A topic that has its required fields is taken as it is. */
 export function withTopicDefaults(

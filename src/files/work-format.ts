@@ -2,7 +2,8 @@ import * as v from 'valibot';
 import { InputError } from '#core/model';
 import { shortHash } from '#core/short-hash';
 import { validate } from '#input/validate';
-import type { Fields } from './json';
+import { newestFormat } from '#migrations/versions';
+import type { Fields } from '#core/fields';
 import t from '#texts/files';
 
 /**
@@ -38,7 +39,7 @@ export function readWork(fields: Fields): readonly WorkEntry[] {
 
 /** The file is ASCII, so that its size in bytes is its length, and no change of encoding can damage it. */
 export function writeWork(entries: readonly WorkEntry[]): string {
-  const head = `  "format": "isrscope-work/1",\n  "checksum": "${checksumOf(entries)}",\n`;
+  const head = `  "format": "${newestFormat('work')}",\n  "checksum": "${checksumOf(entries)}",\n`;
   const lines = entries.map(
     ({ key, versions, text }) => `\n    ${JSON.stringify({ key, versions, text })}`,
   );

@@ -8,9 +8,7 @@ export interface StepTexts {
   readonly question?: {
     readonly ask: string;
     /** For each choice in its order; null where the scenario says nothing. */
-    readonly ifOnly: readonly (string | null)[];
-    /** Whole sentences, in the same order. */
-    readonly feedback?: readonly (string | null)[];
+    readonly feedback: readonly (string | null)[];
   };
 }
 
@@ -21,7 +19,6 @@ export interface ScenarioTexts {
   readonly summary: string;
   readonly steps: Readonly<Record<string, StepTexts>>;
   readonly tryIt?: TryItTexts;
-  readonly secondTryIt?: TryItTexts;
   readonly conclusion?: ConclusionTexts | Pick<ConclusionTexts, 'takeaway'>;
   /** In the course, the words for each part of the challenge's goal. */
   readonly guide?: readonly { readonly label?: string; readonly nudge: string }[];

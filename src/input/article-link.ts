@@ -10,7 +10,7 @@
  *   https://host/learn/invent/#majority           →  #/invent/majority, which only the essay's own page can show
  *   https://host/learn/                           →  #/library
  */
-import { TRY_LABEL, type TryName } from './try-position';
+import { TRY_LABEL } from './try-position';
 
 /** Characters above which a text is not an article's URL, even behind redirects. */
 const URL_MAX = 8192;
@@ -35,10 +35,8 @@ export function stepSection(label: string): string {
   return STEP_SECTION + encodeURIComponent(label);
 }
 
-/** The id of an article's section on a Try it. */
-export function trySection(name: TryName): string {
-  return `section-${name}`;
-}
+/** The id of an article's section on its Try it. */
+export const TRY_SECTION = `section-${TRY_LABEL}`;
 
 /** Null unless the URL is that of an article. Whatever follows a position stays, for `readHash` to repair. */
 export function hashOfArticle(url: string): string | null {
@@ -60,6 +58,6 @@ export function isPosition(fragment: string): boolean {
 /** Empty for a section that has no position in the player. */
 function positionOf(fragment: string): string {
   if (fragment.startsWith(STEP_SECTION)) return fragment.slice(STEP_SECTION.length);
-  const position = fragment.replace(trySection(TRY_LABEL), TRY_LABEL);
+  const position = fragment.replace(TRY_SECTION, TRY_LABEL);
   return isPosition(position) ? position : '';
 }

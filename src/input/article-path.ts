@@ -3,7 +3,6 @@ import { isQuestionTranslated } from '#core/translated-questions';
 import { folderOf, type Language } from '#i18n/languages';
 import { chosen } from '#i18n/texts';
 import { ESSAY_NAME } from './article-link';
-import { linkNameOf } from './scenario-aliases';
 
 /** The table of contents, above all articles of a language. */
 export function contentsPath(language: Language): string {
@@ -16,7 +15,7 @@ export function articlePath(
   language: Language,
 ): string {
   const model = modelId === 'kafka' ? '' : `${modelId}/`;
-  return `${contentsPath(language)}${model}${linkNameOf(scenarioId)}/`;
+  return `${contentsPath(language)}${model}${scenarioId}/`;
 }
 
 /** The page of a question with a longer answer. It is in the chosen language if the question is translated. Null gives the list of all questions. */

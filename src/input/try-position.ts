@@ -5,22 +5,13 @@
  *   try-20000          the slider at 20,000
  *   try-20000-all      the switch at `all` too
  *   try-20000-all~37   frame 37 of that run, instead of the one that decides its outcome
- *   try2, try2-5 …     the same for a lesson's second Try it
  */
 import type { FrameIndex } from '#core/ids';
 
 export const TRY_LABEL = 'try';
-/** A built-in lesson can have a second Try it, which replaces the first. The first keeps its released URLs. */
-export const TRY_NAMES = [TRY_LABEL, 'try2'] as const;
-export type TryName = (typeof TRY_NAMES)[number];
-
-export function isTryName(label: string | undefined): label is TryName {
-  return TRY_NAMES.some((name) => name === label);
-}
 
 /** Null stands for the default. */
 export interface TryPosition {
-  readonly name: TryName;
   readonly value: number | null;
   readonly option: string | null;
   readonly frame: FrameIndex | null;
@@ -28,25 +19,24 @@ export interface TryPosition {
 
 /** What the value of a switch may consist of. */
 export const OPTION_VALUE = /^\w+(\.\w+)*$/;
-const POSITION = /^(try2?)(?:-(\d{1,15})(?:-(\w+(?:\.\w+)*))?)?(?:~(\d{1,9}))?$/;
+const POSITION = /^try(?:-(\d{1,15})(?:-(\w+(?:\.\w+)*))?)?(?:~(\d{1,9}))?$/;
 
 export function readTryPosition(label: unknown): TryPosition | null {
   const found = typeof label === 'string' ? POSITION.exec(label) : null;
-  const [, name, value, option = null, frame] = found ?? [];
-  if (!isTryName(name)) return null;
+  if (found === null) return null;
+  const [, value, option = null, frame] = found;
   const numberOf = (digits?: string) => (digits === undefined ? null : Number(digits));
-  return { name, value: numberOf(value), option, frame: numberOf(frame) };
+  return { value: numberOf(value), option, frame: numberOf(frame) };
 }
 
 /** Where the slider and the switch of a Try it stand. */
 export interface TrySetting {
-  readonly name: TryName;
   readonly value: number;
   readonly option: string | null;
 }
 
-export function tryLabel({ name, value, option }: TrySetting): string {
-  return [name, value, ...(option === null ? [] : [option])].join('-');
+export function tryLabel({ value, option }: TrySetting): string {
+  return [TRY_LABEL, value, ...(option === null ? [] : [option])].join('-');
 }
 
 /** The same at any frame. `point.frame` is the one that needs no mention. */

@@ -13,15 +13,15 @@ const question: Question = {
   ask: 'Who is in the ISR?',
   corrects: 'M17',
   about: { of: 'isr' },
-  choices: [{ answer: [2], ifOnly: 'the leader were no member' }, { answer: [1, 2] }],
+  choices: [{ answer: [2], feedback: 'The leader is a member.' }, { answer: [1, 2] }],
 };
 
 describe('gradeQuestions', () => {
   it('finds the choice that the model confirms, with words and the belief it corrects', () => {
     expect(gradeQuestions(template, question, frames)).toEqual({
       choices: [
-        { answer: [1, 2], label: '{1, 2}', ifOnly: null, feedback: null },
-        { answer: [2], label: '{2}', ifOnly: 'the leader were no member', feedback: null },
+        { answer: [1, 2], label: '{1, 2}', feedback: null },
+        { answer: [2], label: '{2}', feedback: 'The leader is a member.' },
       ],
       right: 0,
       corrects: 'M17',

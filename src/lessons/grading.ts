@@ -20,7 +20,7 @@ export interface GradedQuestion {
 interface JudgedChoice {
   readonly answer: ProbeValue;
   readonly label: string;
-  readonly ifOnly: string | null;
+  /** What a learner reads after wrongly guessing this choice; null if its author wrote nothing. */
   readonly feedback: string | null;
 }
 
@@ -41,10 +41,9 @@ export function gradeQuestions(
   const right = choices.findIndex(({ answer }) => sameValue(answer, value));
   if (right === -1) throw new Error(`no choice of “${ask}” is ${JSON.stringify(value)}`);
   return {
-    choices: choices.map(({ answer, ifOnly, feedback }) => ({
+    choices: choices.map(({ answer, feedback }) => ({
       answer,
       label: labelOf(about, answer),
-      ifOnly: ifOnly ?? null,
       feedback: feedback ?? null,
     })),
     right,
@@ -63,14 +62,6 @@ export function rightChoiceOf(
   if (framesIn(frames, partitionNamedBy(about)).length === 0) return -1;
   const value = probeCommand(about, frames, commandNumberOf);
   return choices.findIndex(({ answer }) => sameValue(answer, value));
-}
-
-/** The sentence that a learner reads after wrongly guessing a choice; null if its author wrote none. */
-export function feedbackOf({
-  feedback = null,
-  ifOnly = null,
-}: Partial<JudgedChoice>): string | null {
-  return feedback ?? (ifOnly === null ? null : t().assumes(ifOnly));
 }
 
 /** Numbers ascend and stand before words, lists go member by member; no language or locale has a say. */

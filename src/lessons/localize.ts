@@ -50,15 +50,8 @@ export function localizeScenario({ id, title, summary, start }: Scenario): Local
       const said = of(step?.label)?.question;
       if (said === undefined) return question;
       const choices = question.choices.map((choice, at) => {
-        const ifOnly = said.ifOnly[at] ?? null;
-        const feedback = said.feedback?.[at] ?? null;
-        if (ifOnly === null && feedback === null) return choice;
-        // Both English texts go, or an English `feedback` would hide a translated `ifOnly`.
-        return {
-          answer: choice.answer,
-          ...(ifOnly !== null && { ifOnly }),
-          ...(feedback !== null && { feedback }),
-        };
+        const feedback = said.feedback[at] ?? null;
+        return feedback === null ? choice : { ...choice, feedback };
       });
       return { ...question, ask: said.ask, choices };
     },

@@ -9,8 +9,14 @@ export { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './lesson-names';
  * right answers of its questions are computed by the model and never written down.
  */
 export type Scenario = Output<typeof lessonSchema> & {
-  /** Only in a built-in lesson: a better Try it than its released one. */
-  readonly secondTryIt?: NonNullable<Output<typeof lessonSchema>['tryIt']>;
+  /** Which earlier version of a built-in scenario this is. Absent: today's. */
+  readonly version?: number;
+  /** How an earlier version graded its challenge. */
+  readonly grading?: {
+    readonly alsoSolvedBy: readonly Milestone[] | null;
+    /** A write counts only if it was sent after its leader was deposed. */
+    readonly rejectsEarlyWrite: boolean;
+  };
 };
 
 export type Chapter = Scenario['chapter'];
@@ -34,6 +40,6 @@ export type RequestStatus = NonNullable<Expectation['requests']>[string];
 /** What one broker believes. */
 export type Belief = NonNullable<Expectation['beliefs']>[string];
 
-export type Conclusion = NonNullable<Scenario['conclusion']>;
+export type Conclusion = NonNullable<Output<typeof lessonSchema>['conclusion']>;
 export type Challenge = NonNullable<Conclusion['challenge']>;
 export type Milestone = Challenge['goal'][number];

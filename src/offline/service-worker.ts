@@ -114,7 +114,6 @@ self.addEventListener('fetch', (event) => {
 async function install(): Promise<void> {
   // The reader may go on to another page while the build is downloaded.
   const openAtFirst = await openArticleUrls();
-  await repairRedirectedPages();
   await cacheMissingFiles();
   await downloadArticles([
     ...ESSAY_URLS,
@@ -202,18 +201,6 @@ function withoutRedirect({ headers }: Response, body: ArrayBuffer): Response {
   return new Response(body, { headers });
 }
 
-/**
- * Release 0.1.0 cached the page as a redirected response, which locks its visitors out. That worker stays in control
- * while any tab is open, so its cache is repaired without waiting for this one to activate.
- */
-async function repairRedirectedPages(): Promise<void> {
-  for (const name of await oldCacheNames()) {
-    const cache = await caches.open(name);
-    const page = await cache.match(PAGE, { ignoreVary: true });
-    if (page?.redirected) await cache.put(PAGE, withoutRedirect(page, await page.arrayBuffer()));
-  }
-}
-
 function urlOf(path: string): string {
   return new URL(path, self.registration.scope).href;
 }
@@ -249,7 +236,7 @@ function articleAt(url: string): Article | null {
   const { folder = '', language = '', model = 'kafka', message, end } = found;
   const name = WITHOUT_ROUTE.test(found['name'] ?? '') ? undefined : found['name'];
   const [, frame, label] = /^#(?:((?:\d|try(?!-?[a-z])).*)|step-(.+))/.exec(hash) ?? [];
-  const position = /^#section-(try2?)$/.exec(hash)?.[1] ?? frame ?? label;
+  const position = /^#section-(try.*)/.exec(hash)?.[1] ?? frame ?? label;
   const isScenario = name !== undefined && name !== 'glossary' && name !== 'questions';
   // Learn's search gives a known message's answer too.
   const learn = message === undefined ? 'library' : `library?q=${message}`;

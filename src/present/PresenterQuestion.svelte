@@ -1,6 +1,5 @@
 <script lang="ts">
   import { misconceptionOf } from '#content/misconceptions';
-  import { feedbackOf } from '#lessons/grading';
   import t from '#texts/present';
   import type { QuestionInfo } from '#worker/protocol/index';
   import { letterOf } from './stops';
@@ -34,7 +33,7 @@
     {/if}
     <!-- Among the choices, the feedback would push the right one out of view. -->
     {#each question.choices as choice, index (index)}
-      {@const feedback = feedbackOf(choice)}
+      {@const { feedback } = choice}
       {#if index !== question.right && feedback !== null}
         <p class="fine"><b>✗ {choice.label}</b> {feedback}</p>
       {/if}

@@ -5,7 +5,7 @@ import { charactersOf } from '#i18n/characters';
 import { scenarioOf } from '#app/run/scenario-of';
 import { shortenText } from '#app/ui/layout/text';
 import lessonEnding from '#texts/lesson-ending';
-import type { TryName } from '#input/try-position';
+import { TRY_LABEL } from '#input/try-position';
 import { positionOf, type Stop } from './stops';
 
 /** One step of a presentation, as the progress bar and the schedule need it. */
@@ -46,14 +46,14 @@ export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
 /** What follows those steps: a closing slide, and a Try it. */
 export function agendaOfEnding(
   slide: PlaylistSlide | null,
-  { isWhatIf, tryName }: { isWhatIf: boolean; tryName: TryName | undefined },
+  { isWhatIf, hasTryIt }: { isWhatIf: boolean; hasTryIt: boolean },
 ): readonly AgendaStep[] {
   const closing = slide && {
     ...agendaStepOfSlide(slide, 'takeaway'),
     ...(isWhatIf && { name: t().causes }),
   };
-  const tryIt = tryName && {
-    key: tryName,
+  const tryIt = hasTryIt && {
+    key: TRY_LABEL,
     name: lessonEnding().tryIt,
     isAsked: false,
     letters: 0,

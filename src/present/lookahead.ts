@@ -1,9 +1,8 @@
 import { untrack } from 'svelte';
 import { chosen } from '#i18n/texts';
-import { readTryPosition, type TryName } from '#input/try-position';
+import { readTryPosition, TRY_LABEL } from '#input/try-position';
 import type { RunInfo } from '#worker/protocol/index';
 import type { Session } from '#app/run/session.svelte.ts';
-import { tryNameOf } from './try-item';
 import { tryStopsOf, type TryStop } from './try-stops';
 
 /** A step of a scenario, or a position of its Try it. */
@@ -40,14 +39,13 @@ export class Lookahead {
   }
 
   /** Computes the whole chart of a lesson's Try it. */
-  tryStopsOf(scenarioId: string, name: TryName): Promise<readonly TryStop[]> {
-    return remembered(this.stops, `${scenarioId} ${name}`, async () => {
-      const { tryIt } = await this.runOf({ scenarioId, beat: name });
+  tryStopsOf(scenarioId: string): Promise<readonly TryStop[]> {
+    return remembered(this.stops, scenarioId, async () => {
+      const { tryIt } = await this.runOf({ scenarioId, beat: TRY_LABEL });
       while (tryIt !== null && !this.hasEnded) {
         const { chart } = await this.session.request({
           type: 'tryChart',
           scenarioId,
-          name,
           option: tryIt.option,
         });
         if (chart.isComplete) return tryStopsOf(tryIt, tryIt.slider.values, chart);
@@ -60,10 +58,8 @@ export class Lookahead {
   async prepare(steps: readonly StepReference[]): Promise<void> {
     for (const step of steps) {
       if (this.hasEnded) return;
-      const name = tryNameOf(step);
-      await (name ? this.tryStopsOf(step.scenarioId, name) : this.runOf(step)).catch(
-        () => undefined,
-      );
+      const work = step.beat === TRY_LABEL ? this.tryStopsOf(step.scenarioId) : this.runOf(step);
+      await work.catch(() => undefined);
     }
   }
 

@@ -10,7 +10,7 @@ import {
   type PlaylistSlide,
   type PlaylistStep,
 } from '#lessons/playlist';
-import { tryLabel, type TryName } from '#input/try-position';
+import { TRY_LABEL, tryLabel } from '#input/try-position';
 import type { FrameIndex } from '#core/ids';
 import { reachedStep } from '#engine/reached-step';
 import type { QuestionInfo } from '#worker/protocol/index';
@@ -26,7 +26,6 @@ import type { PresentationState } from './window-messages';
 import { stopFrom, stopsOf, type Stop, type PresentationPosition } from './stops';
 import t from '#texts/present';
 import type { RunContext } from '#app/run/context';
-import { tryNameOf } from './try-item';
 import type { Toast } from '#app/ui/toast.svelte.ts';
 
 /** What comes after the current step: a slide, a frame of the open run, or a step of another. */
@@ -96,9 +95,9 @@ export class PresentationNavigator {
     return { slide: 'summary', heading: t().takeaway, text: run.conclusion.takeaway, note: '' };
   });
   /** A lesson's Try it comes last, so that it is on screen for the audience's questions. */
-  private readonly closingTryIt: TryName | undefined = $derived.by(() => {
+  private readonly endsWithTryIt: boolean = $derived.by(() => {
     const { run } = this.context.session;
-    return run?.isOwn === false && run.tryIt === null ? run.tryNames.at(-1) : undefined;
+    return run?.isOwn === false && run.tryIt === null && run.hasTryIt;
   });
   /** The slide that takes the place of the stage. */
   readonly slide: PlaylistSlide | null = $derived.by(() => {
@@ -129,7 +128,7 @@ export class PresentationNavigator {
   readonly steps: readonly AgendaStep[] = $derived.by(() => {
     const { run, catalogue } = this.context.session;
     if (this.following !== null) return agendaOfPlaylist(this.following.playlist, catalogue);
-    const ending = { isWhatIf: Boolean(run?.whatIf), tryName: this.closingTryIt };
+    const ending = { isWhatIf: Boolean(run?.whatIf), hasTryIt: this.endsWithTryIt };
     return [...agendaOfStops(this.stops), ...agendaOfEnding(this.takeaway, ending)];
   });
   /** The index of the current step. */
@@ -153,7 +152,7 @@ export class PresentationNavigator {
       this.askedFor ?? (this.following === null ? this.at + 1 : itemFrom(this.following, 1));
     const { name, key } = this.steps[at] ?? {};
     if (name === undefined) return null;
-    if (key !== undefined && key === this.closingTryIt)
+    if (key === TRY_LABEL && this.endsWithTryIt)
       return { name, scenarioId: run?.scenarioId ?? '', beat: key };
     const stop = this.following === null ? this.ownStops[at] : undefined;
     if (stop !== undefined) return { name, frame: stop.frame };
@@ -165,10 +164,9 @@ export class PresentationNavigator {
   readonly stepsAhead: readonly StepReference[] = $derived.by(() => {
     const { run } = this.context.session;
     if (this.position === null)
-      return (run?.isOwn === false ? run.tryNames.slice(-1) : []).map((name) => ({
-        scenarioId: run?.scenarioId ?? '',
-        beat: name,
-      }));
+      return run?.isOwn === false && run.hasTryIt
+        ? [{ scenarioId: run.scenarioId ?? '', beat: TRY_LABEL }]
+        : [];
     const steps = this.position.playlist.items.slice(this.position.item).filter(isStep);
     const here = steps[0]?.scenarioId;
     const next = steps.find(({ scenarioId }) => scenarioId !== here);
@@ -263,7 +261,7 @@ export class PresentationNavigator {
     if (!tryIt || !scenarioId || this.slide !== null) return null;
     if (direction === 1 && this.isGuessing) return null;
     return tryStopFrom(
-      await this.lookahead.tryStopsOf(scenarioId, tryIt.name).catch(() => []),
+      await this.lookahead.tryStopsOf(scenarioId).catch(() => []),
       tryIt,
       direction,
     );
@@ -352,9 +350,8 @@ export class PresentationNavigator {
   }
 
   private openTryIt(): void {
-    const name = this.closingTryIt;
-    if (name === undefined) return;
-    void this.hold(() => this.openForGuess(this.context.session.run?.scenarioId ?? '', name));
+    if (!this.endsWithTryIt) return;
+    void this.hold(() => this.openForGuess(this.context.session.run?.scenarioId ?? '', TRY_LABEL));
   }
 
   private async openForGuess(scenarioId: string, label: string): Promise<boolean> {
@@ -417,7 +414,7 @@ export class PresentationNavigator {
       const stop = arrival === 'step' ? this.stops.at(-1) : this.stops[0];
       if (stop !== undefined && this.item === item) this.goTo(stop, arrival, skipsOpening);
     };
-    if (tryNameOf(item) && (arrival === 'play' || !isNext))
+    if (item.beat === TRY_LABEL && (arrival === 'play' || !isNext))
       void this.open(() => this.openForGuess(item.scenarioId, item.beat));
     else if (goesOn && shows(run, item)) arrive(false);
     else {
@@ -438,7 +435,7 @@ export class PresentationNavigator {
     if (step === undefined) return;
     const first = scenarioOf(catalogue, step.scenarioId)?.steps[0]?.label ?? step.beat;
     // A Try it would open at its result.
-    const label = next && !tryNameOf(next) ? startOf(position, next, catalogue) : first;
+    const label = next && next.beat !== TRY_LABEL ? startOf(position, next, catalogue) : first;
     this.show({ ...step, beat: label });
   }
 

@@ -4,7 +4,6 @@ import { lessonOfTalk } from '#files/outgoing';
 import { lessonStepsOf } from '#lessons/check';
 import type { PlaylistItem } from '#lessons/playlist';
 import type { Scenario } from '#lessons/scenario';
-import { withOneTryIt } from '#lessons/try-it/try-it';
 import { asUserLesson } from '#lessons/user-lesson';
 import { sampled } from '#testing/sweep';
 import { talk, useTalkClock } from './testing/talk';
@@ -44,7 +43,7 @@ const course = scenarios.filter(({ chapter }) => chapter === 'The course');
 test.each(sampled(course, 4))(
   'the part of $id that a talk carries plays the same',
   async (given) => {
-    const lesson = asUserLesson(withOneTryIt(given), 'my-1');
+    const lesson = asUserLesson(given, 'my-1');
     const steps = lessonStepsOf(lesson).map(({ step }) => step.label);
     const item = (label = 'try') => ({
       modelId: lesson.modelId,

@@ -1,6 +1,7 @@
 /** What a window needs to resume its presentation after a reload. Each window has its own, in sessionStorage. */
 import { ownName } from '#input/this-file';
 import { isSlide, type PlaylistPosition } from '#lessons/playlist';
+import { upgradePresentationField } from '#migrations/saved-work';
 import { newId } from './presentation-id';
 import { readPictures, savePictures } from '#app/ui/presented-pictures';
 import { isRevision, type Revision } from './window-messages';
@@ -48,6 +49,7 @@ export async function readPresentation(): Promise<SavedPresentation | null> {
   try {
     const { id, latest, opening } = JSON.parse(
       sessionStorage.getItem(KEY) ?? '',
+      upgradePresentationField,
     ) as SavedPresentation;
     if (latest !== null && !isRevision(latest)) return null;
     const following = await withPictures(id, latest?.state.following ?? null);

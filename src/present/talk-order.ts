@@ -1,5 +1,6 @@
 /** How one item of a talk leads to the next. */
 import { scenarioOf } from '#app/run/scenario-of';
+import { TRY_LABEL } from '#input/try-position';
 import {
   choiceOf,
   decisionOf,
@@ -9,7 +10,6 @@ import {
   type PlaylistStep,
 } from '#lessons/playlist';
 import type { Catalogue, RunInfo } from '#worker/protocol/index';
-import { tryNameOf } from './try-item';
 import { stopsOf, stopsTo, type Stop } from './stops';
 
 export function itemOf(position: PlaylistPosition | null): PlaylistItem | null {
@@ -19,7 +19,7 @@ export function itemOf(position: PlaylistPosition | null): PlaylistItem | null {
 /** Whether a run is the one that an item shows: the scenario's own, or one of its Try it. */
 export function shows(run: RunInfo | null, item: PlaylistStep): boolean {
   if (run === null || run.isOwn || run.scenarioId !== item.scenarioId) return false;
-  return run.tryIt?.name === run.tryNames.find((name) => name === item.beat);
+  return (run.tryIt !== null) === (run.hasTryIt && item.beat === TRY_LABEL);
 }
 
 /** The index that a press leads to. Without a choice, all consequences play in turn. Going back returns to their decision. */
@@ -38,11 +38,11 @@ export function startOf(
   { scenarioId, beat }: PlaylistStep,
   catalogue: Catalogue | null,
 ): string {
-  if (tryNameOf({ scenarioId, beat })) return beat;
+  if (beat === TRY_LABEL) return beat;
   const seen = items
     .filter((_, at) => at < item && choiceOf(items, at) === null)
     .filter(isStep)
-    .findLast((step) => step.scenarioId === scenarioId && !tryNameOf(step));
+    .findLast((step) => step.scenarioId === scenarioId && step.beat !== TRY_LABEL);
   return seen?.beat ?? scenarioOf(catalogue, scenarioId)?.steps[0]?.label ?? beat;
 }
 

@@ -178,7 +178,7 @@ test('a choice plays only its consequence, and going back returns to the decisio
     expect(navigation.at).toBe(decision);
     presentation.act({ do: 'broker', broker });
     await watch();
-    expect(presentation.sentence).toMatch(/^The shop hears/);
+    expect(presentation.sentence).toMatch(/^The shop sends/);
     const named = withoutAnswers(navigation.steps, navigation.at + 1).flatMap(({ isHidden }, at) =>
       at > decision && isHidden !== true ? at : [],
     );

@@ -7,7 +7,7 @@ function stopsOf(value: number, options: Record<string, string>) {
     option,
     points: Array.from(digits, (digit) => ({ outcome: 0, region: Number(digit) })),
   }));
-  return tryStopsOf({ name: 'try', value, option: 'a' }, [0, 1, 2, 3, 4, 5, 6], {
+  return tryStopsOf({ value, option: 'a' }, [0, 1, 2, 3, 4, 5, 6], {
     series,
     isComplete: true,
   });
@@ -29,6 +29,6 @@ test.each([
 
 test('after a drag, a press counts from the nearest stop', () => {
   const stops = stopsOf(0, { a: '0011122' });
-  expect(tryStopFrom(stops, { name: 'try', value: 2, option: 'a' }, 1)?.value).toBe(5);
-  expect(tryStopFrom(stops, { name: 'try', value: 6, option: 'a' }, 1)).toBeNull();
+  expect(tryStopFrom(stops, { value: 2, option: 'a' }, 1)?.value).toBe(5);
+  expect(tryStopFrom(stops, { value: 6, option: 'a' }, 1)).toBeNull();
 });

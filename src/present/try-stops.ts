@@ -28,7 +28,6 @@ export function tryStopsOf(
       : [...middles.filter((at) => at > first), ...middles.filter((at) => at < first).reverse()];
   const visited = [first, ...moves];
   const stopAt = (at: number, option: string | null): TryStop => ({
-    name: start.name,
     value: values[at] ?? start.value,
     option,
   });

@@ -2,9 +2,9 @@
 import { Moments } from '#app/run/moments';
 import type { Session } from '#app/run/session.svelte.ts';
 import type { FrameIndex } from '#core/ids';
+import { TRY_LABEL } from '#input/try-position';
 import { choiceOf, decisionOf, isStep, type PlaylistPosition } from '#lessons/playlist';
 import type { FrameData, RunInfo } from '#worker/protocol/index';
-import { tryNameOf } from './try-item';
 import type { Lookahead, StepReference } from './lookahead';
 
 export interface SeenStep extends StepReference {
@@ -43,10 +43,7 @@ export async function subjectOf(
   lookahead: Lookahead,
   session: Session,
 ): Promise<WhatIfSubject> {
-  const run = await lookahead.runOf({
-    scenarioId,
-    beat: tryNameOf({ scenarioId, beat }) ? '' : beat,
-  });
+  const run = await lookahead.runOf({ scenarioId, beat: beat === TRY_LABEL ? '' : beat });
   const { frame } = await new Moments(session, 1, run.runId).at(run.steps[0]?.frame ?? 0);
   const seen = run.steps.find(({ label }) => label === beat)?.frame ?? run.frames - 1;
   return { run, frame, seen };

@@ -16,7 +16,6 @@ import type { TrackHandle } from '#engine/track-handle';
 import { oneLine } from '#i18n/user-text';
 import { brokersNamed, capitalized, inQuotes, roundedDuration, series } from '#i18n/words';
 import { outcomesIn, recordsOf } from '#worker/debrief/outcomes';
-import { overtakingOf } from '#worker/debrief/record-steps';
 import { raisedValuesOf } from '#worker/runs/raised-values';
 import { deviationsOf } from './deviations';
 
@@ -42,7 +41,6 @@ export function summaryOf(run: TrackHandle) {
       about(track, [...waits(track), ...leaderlessTimes(track), ...isrTroubles(track)]),
     ),
     ...consumerJumps(run),
-    ...partitions.flatMap(overtaking).slice(0, 1),
     ...lastingFaults(run),
     ...violations(run),
     ...raisedValuesOf(run),
@@ -147,17 +145,6 @@ function consumerJumps(run: TrackHandle): readonly string[] {
     ...sentences.slice(0, 1),
     ...counted(Math.max(0, sentences.length - 1), 'further position', 'reset or moved back'),
   ];
-}
-
-function overtaking(track: TrackHandle): readonly string[] {
-  const first = recordHarmsOf(track.end).find(
-    ({ kind }) => kind === 'duplicated' || kind === 'reordered',
-  );
-  return first === undefined || overtakingOf(track, first).length === 0
-    ? []
-    : [
-        'A response overtook another, which real Kafka does not allow. Set orderedConnections=true.',
-      ];
 }
 
 /** The controller goes on naming a leader that has crashed until its session expires, even if it has restarted. */

@@ -8,8 +8,7 @@ import { hasFigure } from '#content/course/guides';
 import { exercises } from '#content/exercises';
 import { scenarioLoaders } from '#content/scenario-loaders';
 import type { Language } from '#i18n/languages';
-import type { TryName } from '#input/try-position';
-import { tryItNamed } from '#lessons/try-it/try-it';
+import { TRY_LABEL } from '#input/try-position';
 import { gradeQuestions } from '#lessons/grading';
 import type {
   QuestionInfo,
@@ -112,8 +111,7 @@ export class Reader {
         asked: askedAt === undefined ? null : await this.momentAt(run, askedAt),
       });
     }
-    const name = run.tryNames.at(-1);
-    return { run, steps, tryIt: name ? await this.tryIt(scenarioId, name) : null };
+    return { run, steps, tryIt: run.hasTryIt ? await this.tryIt(scenarioId) : null };
   }
 
   /** What links to scenarios and comparisons are named by. */
@@ -134,12 +132,12 @@ export class Reader {
     return opened;
   }
 
-  private async tryIt(scenarioId: string, name: TryName): Promise<ArticleTry | null> {
-    const { run, frame } = await this.open(scenarioId, name);
+  private async tryIt(scenarioId: string): Promise<ArticleTry | null> {
+    const { run, frame } = await this.open(scenarioId, TRY_LABEL);
     const { tryIt: info } = run;
     if (info === null) return null;
     const moment = await this.momentAt(run, frame);
-    const chart = this.charts.get(scenarioId) ?? (await chartOf(scenarioId, name));
+    const chart = this.charts.get(scenarioId) ?? (await chartOf(scenarioId));
     this.charts.set(scenarioId, chart);
     const caption = run.steps.find((step) => step.frame === frame)?.text ?? '';
     const explanation = caption.replace(info.result.headline, '').trim();
@@ -155,9 +153,9 @@ export class Reader {
 }
 
 /** The player's request for a chart also prepares a picture for each point, which takes as long again. */
-async function chartOf(scenarioId: string, name: TryName): Promise<TryChart> {
+async function chartOf(scenarioId: string): Promise<TryChart> {
   const lesson = await scenarioLoaders.get(scenarioId)?.();
-  const tryIt = lesson && tryItNamed(lesson, name);
+  const tryIt = lesson?.tryIt;
   if (!lesson || !tryIt) throw new Error(`${scenarioId} has no Try it.`);
   const sweep = await Sweep.of(lesson, tryIt);
   for (;;) {

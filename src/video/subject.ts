@@ -1,3 +1,4 @@
+import { TRY_LABEL } from '#input/try-position';
 import type { ComparisonInfo, ComparisonSource, RunInfo, StepInfo } from '#worker/protocol/index';
 import { fileStemOf } from '#app/run/file-stem';
 import type { Moment } from '#app/run/moment';
@@ -54,10 +55,10 @@ export function contentLoader(
 
 export function runSubject(session: Session, run: RunInfo, step: StepInfo | null): VideoSubject {
   if (run.tryIt !== null) {
-    const { name, option } = run.tryIt;
+    const { option } = run.tryIt;
     let sweep: TrySweep;
     return {
-      fileName: `${fileStemOf(run)}.${name}${option === null ? '' : `-${option}`}`,
+      fileName: `${fileStemOf(run)}.${TRY_LABEL}${option === null ? '' : `-${option}`}`,
       hasOneStage: true,
       step: null,
       script: async (_, signal) => (sweep = await sweepOf(session, run, signal)).script,

@@ -38,11 +38,11 @@ export async function sweepOf(
   const charted = await chartedTry(session, shown, signal);
   const { scenarioId } = shown;
   if (charted === null || scenarioId === null) throw new Error('No Try it is open.');
-  const { name, slider, option, question } = charted.tryIt;
+  const { slider, option, question } = charted.tryIt;
   const stills: SweepStill[] = [];
   for (const value of slider.values) {
     signal?.throwIfAborted();
-    const at = tryLabel({ name, value, option });
+    const at = tryLabel({ value, option });
     const { run } = await session.request({ type: 'openScenario', scenarioId, at });
     try {
       const { tryIt } = run;

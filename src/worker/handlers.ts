@@ -234,8 +234,8 @@ function investigating<Params, Response>(
 
 /** The scenario that an open run comes from (null if none), and the run's track. */
 function lessonRun({ runs, scenarios }: WorkerContext, runId: string) {
-  const { run, track } = runs.get(runId).open;
-  return [scenarios.cached(run.scenarioId), track] as const;
+  const { open } = runs.get(runId);
+  return [scenarios.cachedOf(open), open.track] as const;
 }
 
 /** A query about one partition that also gets the run's script, which decides the subject and pace of each picture. */

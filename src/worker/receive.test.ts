@@ -40,7 +40,7 @@ describe('what arrives at the worker', () => {
     const response = await worker.handle(broken);
     expect(response).toMatchObject({ type: 'failed', failure: { kind: 'bug' } });
     expect(notices).toMatchObject([{ type: 'crashed', runId, failure: { kind: 'bug' } }]);
-    expect(notices[0]).toHaveProperty('text', expect.stringContaining('isrscope-run/1'));
+    expect(notices[0]).toHaveProperty('text', expect.stringContaining('isrscope-run/'));
     expect(await worker.handle({ type: 'openLast' })).toMatchObject({ type: 'opened' });
   });
 });

@@ -79,8 +79,8 @@ describe('what a run tells about itself', () => {
       { commandNumber: 3, askedAt: 4, answeredAt: 5, right: 0 },
     ]);
     expect(run.questions[0]?.choices).toEqual([
-      { answer: [1], label: '{1}', ifOnly: null, feedback: null },
-      { answer: [1, 2], label: '{1, 2}', ifOnly: 'the cap were 1', feedback: null },
+      { answer: [1], label: '{1}', feedback: null },
+      { answer: [1, 2], label: '{1, 2}', feedback: 'The cap is not 1.' },
     ]);
     expect(run.questions[1]?.choices.map(({ label }) => label)).toEqual([
       'NOT_ENOUGH_REPLICAS',

@@ -143,7 +143,7 @@ export class Simulation {
   private async snapshot(active: ActiveRun): Promise<RunSnapshot> {
     const { scenarios, repository } = this.context;
     // If the scenario cannot be loaded, the run is shown without its narration and questions.
-    const scenario = await scenarios.find(active.open.run.scenarioId).catch(() => null);
+    const scenario = await scenarios.of(active.open).catch(() => null);
     const run = runInfo(active, { repository, scenario, grade: this.options.grade });
     this.revision += 1;
     return { run, revision: this.revision };

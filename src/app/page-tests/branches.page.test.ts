@@ -155,7 +155,7 @@ async function startExercise(number: number): Promise<void> {
 }
 
 test('exercise 3 opens its scenario from any run, and says when it is solved @full', async () => {
-  await open('#/minikafka/captured-set');
+  await open('#/minikafka/isr-captured-at-append');
   await startExercise(3);
   await press('Home');
   await command('produce', { Records: 'x', acks: 'all' });
@@ -170,7 +170,7 @@ test('exercise 3 opens its scenario from any run, and says when it is solved @fu
   await reload();
   await expectText('task', '✓ Solved');
   const { hash } = location;
-  await open('#/minikafka/captured-set');
+  await open('#/minikafka/isr-captured-at-append');
   await expectAbsent('task');
   await open(hash);
   await click(button('Done', 'task'));

@@ -112,20 +112,16 @@ test('a Try it names a region when it is entered, and gives its rule after the l
   await expectText('caption', 'Only acks=all is ever checked');
 });
 
-test('Next leads to a lesson’s newer Try it, and the released one keeps its URL', async () => {
-  await open('#/kafka/leader-and-followers/read');
+test('Next leads to the Try it of a scenario that has no takeaway, and Back returns', async () => {
+  await open('#/kafka/follower-gc-pause/back');
   await click(button(/^Try it/, 'caption'));
-  await expectText('caption', 'still on its way');
-  await expect.poll(() => location.hash).toBe('#/kafka/leader-and-followers/try2-1-0');
-  await open('#/kafka/leader-and-followers/try');
   await expectText('caption', 'without a fetch');
   await back();
-  await click(button(/^Try it/, 'caption'));
-  await expectText('caption', 'without a fetch');
+  await expectText('caption', 'Broker 3 rejoins the ISR');
 });
 
 test('Show all reveals the chart and the rule', async () => {
-  await open('#/minikafka/three-predicates/try');
+  await open('#/minikafka/isr-membership-conditions/try');
   await click(button('Show all'));
   expect(all('region')).toHaveLength(2);
   await expectText('caption', 'one failure removes it');

@@ -55,7 +55,7 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   await edit('Details');
   await fill(field('Title', 'editor'), 'My failover');
   const file = await savedFile(button('Download as JSON', 'editor'));
-  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/5', title: 'My failover' });
+  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/6', title: 'My failover' });
   await edit('Done');
   await reload();
   await expectText('caption-text', CAPTION);
@@ -105,32 +105,6 @@ test('a step gets a subject, which can be undone and is exported', async () => {
     withholds: ['highWatermark'],
     start: { subject: { topics: ['heartbeats'], brokers: [2], metrics: ['FencedBrokerCount'] } },
   });
-});
-
-test('the assumption of a wrong choice becomes its feedback only when the author types', async () => {
-  const wrong = { answer: 2, ifOnly: 'the leader changes' };
-  const entry = {
-    command: { type: 'produce', acks: '1', values: ['a'] },
-    beat: { label: 'write', text: 'Broker 1 still leads.' },
-    question: { ask: 'Who leads?', about: { of: 'leader' }, choices: [{ answer: 1 }, wrong] },
-  };
-  const lesson = { modelId: 'minikafka', start: { label: 'start', text: '' }, steps: [entry] };
-  const feedback = () => field('Feedback for a learner who guesses “2” (optional)', 'editor');
-  const saved = async () => savedFile(button('Download as JSON', 'editor'));
-  await open('#/library');
-  await upload(field('Open a file'), 'own.lesson.json', JSON.stringify(lesson));
-  await expectText('title', 'own');
-  await more('Edit lesson');
-  await press('End');
-  expect(await valueOf(feedback())).toBe('Your guess assumes that the leader changes.');
-  await edit('Details');
-  expect(await saved()).toContain(JSON.stringify(wrong));
-  await edit('Steps');
-  await fill(feedback(), 'A write elects nobody.');
-  await edit('Details');
-  const file = await saved();
-  expect(file).toContain('isrscope-lesson/5');
-  expect(file).toContain('{"answer":2,"feedback":"A write elects nobody."}');
 });
 
 test('the text of a lesson file stays text', async () => {

@@ -126,7 +126,7 @@ test('the next event is revealed only after the prediction', async () => {
 });
 
 test('the notes list the sources of a scenario', async () => {
-  await open('#/kafka/timed-out-and-read');
+  await open('#/kafka/timed-out-write-is-readable');
   await press('n');
   await expectText('sources', 'Recording named/inflight-below-min-timeout');
   expect(await link(/KAFKA-15583/, 'sources')).toHaveAttribute(
@@ -222,7 +222,7 @@ test('only in Internals, a violated invariant leads to its frame, from the capti
   await click(button(/^Go to frame/, 'inspector'));
   await expectText('caption', 'Invariant violated: ');
 
-  await open('#/kafka/two-rounds/76');
+  await open('#/kafka/two-truncation-rounds/76');
   const violation = await button(/^Frame \d+ violates/, 'timeline-area');
   const at = Number(/\d+/.exec(violation.getAttribute('aria-label') ?? '')?.[0]);
   await click(violation);
@@ -246,9 +246,9 @@ test('Learn names the model of each scenario, and the position in the open one',
   expect(labels.length).toBeGreaterThan(100);
   expect(labels[0]).toBe('Kafka 4.4');
   expect(labels.filter((text) => !/^(MiniKafka$|Kafka \d)/.test(text))).toEqual([]);
-  expect(textOf(list.querySelector('[data-scenario="captured-set"] [data-testid="model"]'))).toBe(
-    'MiniKafka',
-  );
+  expect(
+    textOf(list.querySelector('[data-scenario="isr-captured-at-append"] [data-testid="model"]')),
+  ).toBe('MiniKafka');
 });
 
 test('the transcript has the sentence of every frame, in order, grouped by step @full', async () => {

@@ -103,7 +103,7 @@ test('a playlist is saved as a file, deleted and opened again; a damaged one los
     [text.replace('"healthy"', '[]'), /line 8.*items\[3\]\.beat.*a string/],
     [text.slice(0, -20), /Cannot open talk\.json \(line \d+, column \d+\): /],
     [
-      text.replace('playlist/1', 'playlist/9'),
+      text.replace('playlist/8', 'playlist/9'),
       '“isrscope-playlist/9” needs a newer version of isrscope',
     ],
   ] as const) {

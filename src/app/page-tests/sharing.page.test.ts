@@ -50,7 +50,7 @@ test('a branch is embedded and compared in an empty profile', async () => {
 });
 
 test('a built-in scenario is shared by its article, whose link opens when it is dropped', async () => {
-  await open('#/kafka/second-fetch/3?view=space-time');
+  await open('#/kafka/commit-takes-two-fetches/3?view=space-time');
   const shared = await sharedLink();
   expect(shared).toBe(`${location.origin}/learn/commit-takes-two-fetches/#3?view=space-time`);
   await open('#/minikafka/min-insync/2');

@@ -43,7 +43,7 @@ test.each([
     'other',
     /(?=.*“other”).*“kept”/,
   ],
-  ['a run of a newer version', '', '"version":1', '"version":99', 'newer'],
+  ['a run of a newer version', '', '"version":', '"version":9', 'newer'],
   ['a damaged run', '', /.*/s, '{"nonsense":true}', 'damaged'],
 ])('%s can be saved as a file and is not modified', async (_, ending, from, to, words) => {
   await branchWith('kept');

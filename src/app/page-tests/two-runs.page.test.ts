@@ -61,7 +61,7 @@ test('a command branches only the run that received it', async () => {
 });
 
 test('each run has its own element ids and refers only to those', async () => {
-  const runs = await openRuns('a-pause', 'a-pause');
+  const runs = await openRuns('follower-gc-pause', 'follower-gc-pause');
   const ids = [...document.querySelectorAll('[id]')].map(({ id }) => id);
   expect(ids).toEqual([...new Set(ids)]);
   for (const run of runs) {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { modelOf } from '#models/index';
-import { newRunSettings } from '#models/kafka/defaults';
+import { kafkaDefaults } from '#models/kafka/defaults';
 import { Narrative } from './narrative.svelte';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';
@@ -25,7 +25,7 @@ test('names a violation in a further partition, unless another partition is open
   const topics = [{ name: 't', minInsyncReplicas: 1, replicas: [[1], [2]] }];
   const config = {
     ...modelOf('kafka').defaultConfig,
-    kafka: { ...newRunSettings([1, 2, 3]), topics },
+    kafka: { ...kafkaDefaults([1, 2, 3]), topics },
   };
   await session.create('kafka', config, { scenarioId: null, title: 'Two losses' });
   for (const command of [...loseRecord(0, 1), ...loseRecord(1, 2)]) {

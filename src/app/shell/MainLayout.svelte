@@ -30,6 +30,7 @@
   import type { Inspector } from './inspector.svelte';
   import MainDiagram from './MainDiagram.svelte';
   import t from '#texts/shell';
+  import { labelEarlierRun } from './label-earlier-run';
   import { stackedLayout } from './stacked-layout';
   import LegendButton from '../ui/LegendButton.svelte';
 
@@ -43,7 +44,7 @@
   }
   const { inspector, tour, exercise, progress, hasGoals }: Props = $props();
   const context = getRunContext();
-  const { dialogs } = getUiContext();
+  const { dialogs, toast } = getUiContext();
   const { session, player, diagram, detail, opening, prompts } = context;
   const { debriefing, commands, story } = context;
   const { run, moment } = $derived(session);
@@ -291,6 +292,9 @@
 {/snippet}
 
 <main
+  {@attach () => {
+    if (run !== null) labelEarlierRun(run, toast);
+  }}
   class:inspecting={hasSidePanel}
   class:sideways={isSideways}
   class:crowded={hasSidePanel && mainWidth < THREE_COLUMNS_WIDTH}

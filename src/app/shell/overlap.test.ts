@@ -199,7 +199,7 @@ describe('in a still, nothing covers or crosses text', () => {
     expect(findings(frames, sampled(frames, 8), [])).toEqual([]);
   });
 
-  test.each(sampled(['slow-follower', 'leader-crash', 'cut-off-leader'], 3))(
+  test.each(sampled(['slow-follower', 'leader-crash', 'isolated-leader'], 3))(
     'with six brokers in %s',
     async (id) => {
       expect(problemsIn(await framesOf(id, { brokers: SIX_BROKERS }))).toEqual([]);

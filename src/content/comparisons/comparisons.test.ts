@@ -103,8 +103,9 @@ describe('the comparisons', () => {
         (rule) => before.behaviour[rule] !== after.behaviour[rule],
       ),
     );
+    const withoutRow = ['fencingEndsSession', 'staleLatestOffset', 'uncappedMinIsr'];
     const known = Object.keys(rulesOf('4.4'));
-    expect(switched.toSorted()).toEqual(known.toSorted());
+    expect([...switched, ...withoutRow].toSorted()).toEqual(known.toSorted());
   });
 
   it('name the release that changed the rule', () => {

@@ -62,7 +62,7 @@ export const recorded: readonly Comparison[] = [
     summary:
       'Three successive leaders each write records that are not replicated. In Kafka 1.1, the leader’s response has an offset but no epoch, so a follower truncates too little and keeps a divergent record.',
     recordings: ['generations/1.1.1/unknown-epoch', 'named/unknown-epoch'],
-    scenarioId: 'answer-without-epoch',
+    scenarioId: 'response-without-leader-epoch',
     config: kafkaCluster({
       minIsr: 1,
       lagMs: 10_000,
@@ -171,7 +171,7 @@ export const recorded: readonly Comparison[] = [
     summary:
       'Both followers are down, and min.insync.replicas is 2. The leader acknowledges an acks=1 write in every version. Since Kafka 3.7, consumers cannot read the record until it has a second copy.',
     recordings: ['generations/3.6.2/below-min', 'generations/4.0.2/below-min', 'named/below-min'],
-    scenarioId: 'committed-by-one',
+    scenarioId: 'commit-below-min-isr',
     config: kafkaCluster({ kafka: FAST }),
     commands: timed(
       [
@@ -204,7 +204,7 @@ export const recorded: readonly Comparison[] = [
     summary:
       'Every broker has gone down, and the ELR is empty. Kafka 4.0 then elects the last known leader, even if that broker is not running.',
     recordings: ['generations/4.0.2/last-known-leader-dead', 'named/last-known-leader-dead'],
-    scenarioId: 'a-leader-that-is-fenced',
+    scenarioId: 'fenced-last-known-leader',
     config: kafkaCluster({ kafka: FAST }),
     commands: timed(
       [

@@ -1,10 +1,8 @@
 /** Makes data of a built-in document during the build, so that the page needs no parser for it. vite/lessons.ts calls it. */
 import { FileError } from '#files/file-error';
-import { inOrderOf } from '#files/markdown/commands';
 import { readMarkdown, type Document } from '#files/markdown/read';
 import { errorAt } from '#files/markdown/source-lines';
 import { lessonStepsOf } from '#lessons/check';
-import type { Scenario } from '#lessons/scenario';
 import { courseBlock } from '../course/guide';
 import { idOfDocument } from '../document-name';
 import { blockOf, translationOf } from './translation';
@@ -31,29 +29,10 @@ export function compile(
       const { texts, article } = translationOf(read(path), english.lesson);
       return part === 'article' ? article : texts;
     }
-    if (part === 'lesson')
-      return { ...builtInLesson(path, english), ...secondTryItOf(text, english) };
+    if (part === 'lesson') return { ...english.lesson, id: idOfDocument(path) };
     const { transition, rationale, leadsTo, ...guide } = guideOf(english);
     return part === 'article' ? { transition, rationale, leadsTo } : guide;
   });
-}
-
-/** A run's id is a hash of its configuration and commands as JSON, so those keep the order in which they are written. */
-function builtInLesson(path: string, { lesson, written, outline }: Document): Scenario {
-  if (!outline.frontMatter.some(({ text }) => text.startsWith('base:')))
-    throw errorAt(
-      1,
-      'a built-in lesson names a base, so that its run never changes. Add “base: kafka/2”',
-    );
-  return { ...inOrderOf(written, lesson), id: idOfDocument(path) };
-}
-
-/** Reads the `try2` block as the Try it, in a copy of the document in which the two blocks have exchanged their names. */
-function secondTryItOf(text: string, { outline }: Document): Pick<Scenario, 'secondTryIt'> {
-  if (!outline.fences.has('try2')) return {};
-  const exchanged = text.replace(/^```try(2?)$/gm, (_, two) => (two ? '```try' : '```try2'));
-  const { tryIt } = readMarkdown({ text: exchanged, name: null }).lesson;
-  return tryIt ? { secondTryIt: tryIt } : {};
 }
 
 function guideOf({ lesson, outline }: Document) {

@@ -6,7 +6,6 @@ import { errorAt, FieldLines } from '#files/markdown/source-lines';
 import { labelled } from '#files/markdown/steps';
 import { readBlock, readYaml } from '#files/markdown/yaml';
 import type { StepTexts, ScenarioTexts } from '#i18n/lesson-texts';
-import { TRY_NAMES, type TryName } from '#input/try-position';
 import { sameValue } from '#lessons/probe';
 import type { Question, Scenario } from '#lessons/scenario';
 import { translatedCourseBlock, type ArticleWords } from '../course/guide';
@@ -42,17 +41,13 @@ export function translationOf(
       );
     return [label, stepOf(section, questions.get(label))] as const;
   });
-  const [tryIt, secondTryIt] = TRY_NAMES.map((name) => {
-    const block = blockOf(outline, name, tryBlock, modelId);
-    return block && { ...block, slider: block.slider.label };
-  });
+  const tryIt = blockOf(outline, 'try', tryBlock, modelId);
   const course = blockOf(outline, 'course', translatedCourseBlock, modelId);
   const { takeaway, frontMatter } = outline;
   const texts = {
     ...readBlock(head, readYaml(frontMatter, 1), { modelId, lines: new FieldLines() }),
     steps: Object.fromEntries(stepTexts),
-    ...(tryIt && { tryIt }),
-    ...(secondTryIt && { secondTryIt }),
+    ...(tryIt && { tryIt: { ...tryIt, slider: tryIt.slider.label } }),
     ...(takeaway && {
       conclusion: {
         takeaway: takeaway.text,
@@ -70,7 +65,7 @@ export function translationOf(
 /** Undefined if the document has no such block. Throws FileError. */
 export function blockOf<Value>(
   { fences }: Outline,
-  name: TryName | 'challenge' | 'course',
+  name: 'try' | 'challenge' | 'course',
   schema: v.GenericSchema<unknown, Value>,
   modelId: string,
 ): Value | undefined {
@@ -96,14 +91,9 @@ function stepOf(
   );
   if (stray !== undefined)
     throw errorAt(stray.line, 'the English prediction has no choice with this answer');
-  const said = (field: 'ifOnly' | 'feedback') =>
-    question.choices.map(
-      ({ answer }) =>
-        choices.find(({ choice }) => sameValue(answer, choice.answer))?.choice[field] ?? null,
-    );
-  const feedback = said('feedback');
-  return {
-    ...words,
-    question: { ask, ifOnly: said('ifOnly'), ...(feedback.some(Boolean) && { feedback }) },
-  };
+  const feedback = question.choices.map(
+    ({ answer }) =>
+      choices.find(({ choice }) => sameValue(answer, choice.answer))?.choice.feedback ?? null,
+  );
+  return { ...words, question: { ask, feedback } };
 }

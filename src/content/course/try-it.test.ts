@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { checkTryIt } from '#lessons/try-it/check-try-it';
-import { optionsOf, tryItNamed, tryNamesOf, valuesOf } from '#lessons/try-it/try-it';
+import { optionsOf, valuesOf } from '#lessons/try-it/try-it';
 import { resultSentence } from '#lessons/try-it/words';
 import { sampled } from '#testing/sweep';
 import { Sweep } from '#worker/try-it/sweep';
@@ -11,17 +11,28 @@ import { scenarios } from '../catalogue';
 import { chinese } from '../testing/chinese';
 import { COURSE } from './order';
 import { testDataOf } from './testing/lesson-data';
+import { sentBefore, type Rule } from './testing/try-rule';
 
 const lessonOf = (id: string) => defined(scenarios.find((each) => each.id === id));
 const wordsIn = (text = '') => text.split(' ').length;
 
-const tryIts = COURSE.flatMap((id) => tryNamesOf(lessonOf(id)).map((name) => [id, name] as const));
+/** The rules of the Try its outside the course. */
+const OTHER_RULES: Readonly<Record<string, Rule>> = {
+  'follower-gc-pause': (ms) => [ms === 0 ? 'Keeps up' : 'Falls behind', ms / 1_000],
+  'isolated-leader': (ms, acks) => {
+    if (ms <= 9_000) return ['Stays the leader', 0];
+    if (acks === 'all') return ['Deposed, nothing acknowledged', 0];
+    return ['Deposed, and loses records', sentBefore(ms, [1_500, 5_500, 9_500, 13_500])];
+  },
+};
 
-test.each(tryIts)('%s/%s follows its rule, and reaches every region', async (id, name) => {
+const tryIts = [...COURSE, ...Object.keys(OTHER_RULES)];
+
+test.each(tryIts)('%s follows its rule, and reaches every region', async (id) => {
   const lesson = lessonOf(id);
-  const tryIt = defined(tryItNamed(lesson, name));
-  const rule = defined(testDataOf(id)[name === 'try' ? 'tryRule' : 'secondTryRule']);
-  checkTryIt({ ...lesson, tryIt });
+  const tryIt = defined(lesson.tryIt);
+  const rule = OTHER_RULES[id] ?? testDataOf(id).tryRule;
+  checkTryIt(lesson);
   const sweep = await Sweep.of(lesson, tryIt);
   const values = valuesOf(tryIt.slider);
   const reached = new Set();
@@ -56,9 +67,9 @@ test.each(tryIts)('%s/%s follows its rule, and reaches every region', async (id,
   expect(reached.size).toBe(tryIt.regions.length);
 });
 
-test.each(tryIts)('%s/%s has short captions, and all its texts in Chinese', (id, name) => {
-  const tryIt = defined(tryItNamed(lessonOf(id), name));
-  const texts = defined(tryItNamed(defined(chinese.scenarios[id]), name));
+test.each(tryIts)('%s has short captions, and all its texts in Chinese', (id) => {
+  const tryIt = defined(lessonOf(id).tryIt);
+  const texts = defined(chinese.scenarios[id]?.tryIt);
   expect(tryIt.regions.filter(({ headline }) => wordsIn(headline) > 16)).toEqual([]);
   expect(wordsIn(tryIt.explanation)).toBeLessThanOrEqual(30);
   const shapeOf = ({ explanation, outcomeLabel, regions }: typeof texts | typeof tryIt) => [

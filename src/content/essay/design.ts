@@ -71,9 +71,6 @@ export function clusterOf(design: Design): KafkaConfig {
     minIsr: Number(design.minIsr),
     ...(design.lagMs !== undefined && { lagMs: design.lagMs }),
     kafka: {
-      autoLeaderRebalance: true,
-      startAtRest: true,
-      orderedConnections: true,
       ...(design.zones !== undefined && { zones: design.zones }),
       ...(design.voters !== undefined && {
         voters: Array.from({ length: design.voters }, () => ({ zone: 'A' })),

@@ -33,7 +33,10 @@ export const leavingQuestions: readonly QuestionGroup[] = [
         exact:
           'A follower also counts as caught up, as of its previous fetch, if it reaches the log end offset that the leader had at that fetch. A follower with the same log end offset as the leader is never out of sync, no matter how long ago it fetched.',
         covers: ['2'],
-        shown: [step('idle-and-one-record', '12 s later'), step('always-behind', 'behind')],
+        shown: [
+          step('frozen-follower-on-idle-partition', '12 s later'),
+          step('fetching-follower-leaves-the-isr', 'behind'),
+        ],
       },
       {
         id: 'when-it-looks',
@@ -55,7 +58,10 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'The time must be strictly greater than the limit, and the follower’s log end offset must differ from the leader’s. The leader proposes the removal only if no other ISR change is in flight.',
         keywords: ['replica.lag.time.max.ms', 'follower removed from the ISR'],
         covers: ['4'],
-        shown: [step('slow-follower', 'proposed'), step('idle-and-one-record', 'one behind')],
+        shown: [
+          step('slow-follower', 'proposed'),
+          step('frozen-follower-on-idle-partition', 'one behind'),
+        ],
       },
       {
         id: 'how-it-asks',
@@ -66,7 +72,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
         exact:
           'Since Kafka 2.7, leaders have sent the request to the controller in ZooKeeper clusters too. Until the response arrives, the leader keeps using the larger ISR. Kafka 4 does not use ZooKeeper.',
         covers: ['5'],
-        shown: [step('no-answer', 'asked'), comparison('confirmed-isr')],
+        shown: [step('shrink-without-controller', 'asked'), comparison('confirmed-isr')],
       },
       {
         id: 'what-is-checked',
@@ -78,7 +84,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'That is one of about a dozen checks. Most importantly, the partition epoch must be current. Each proposed member must also be unfenced, must not be shutting down, and must be listed with its current broker epoch.',
         covers: ['6'],
         shown: [
-          step('granted-too-late', 'refused'),
+          step('alter-partition-with-stale-broker-epoch', 'refused'),
           comparison('no-fenced-members'),
           comparison('broker-epochs'),
         ],
@@ -94,7 +100,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
         shown: [
           step('slow-follower', 'answered'),
           step('dead-follower', 'learned'),
-          step('the-answer-is-lost', 'settled'),
+          step('lost-alter-partition-response', 'settled'),
         ],
       },
       {
@@ -121,9 +127,9 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'New requests get NOT_ENOUGH_REPLICAS, and nothing is appended. A request that is already waiting has been appended. Since Kafka 3.7, it fails with REQUEST_TIMED_OUT, or succeeds if enough replicas return in time.',
         covers: ['9'],
         shown: [
-          step('refused-at-once', 'refused'),
-          step('timed-out-and-read', 'timed out'),
-          step('back-in-time', 'answered'),
+          step('not-enough-replicas', 'refused'),
+          step('timed-out-write-is-readable', 'timed out'),
+          step('pending-write-succeeds-after-rejoin', 'answered'),
           comparison('which-error'),
         ],
       },

@@ -25,7 +25,10 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
         exact:
           'That is MiniKafka’s rule. In Kafka, the follower’s log must reach the high watermark and the start of the current leader epoch. Kafka checks neither the fetch time nor the lag when a follower rejoins.',
         covers: ['b'],
-        shown: [step('three-predicates', 'uncovered'), step('as-far-as-the-watermark', 'in')],
+        shown: [
+          step('isr-membership-conditions', 'uncovered'),
+          step('rejoin-at-high-watermark', 'in'),
+        ],
       },
       {
         id: 'monotone-watermark',
@@ -38,7 +41,7 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
         covers: ['c'],
         shown: [
           step('watermark-goes-back', 'not known'),
-          step('start-of-the-epoch', 'elected'),
+          step('rejoin-at-leader-epoch-start', 'elected'),
           step('restart-lowers-hw', 'restart'),
         ],
       },
@@ -53,7 +56,7 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
         covers: ['d'],
         shown: [
           step('two-ways-acks-all-fails', 'after'),
-          step('timed-out-and-read', 'read'),
+          step('timed-out-write-is-readable', 'read'),
           comparison('which-error'),
         ],
       },
@@ -91,7 +94,7 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
         covers: ['g'],
         shown: [
           step('min-insync', 'acks=1'),
-          step('acked-and-invisible', 'not read'),
+          step('unreadable-below-min-isr', 'not read'),
           comparison('visible-below-minimum'),
         ],
       },
@@ -105,7 +108,7 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
         covers: ['h'],
         shown: [
           step('leader-crash', 'diverging'),
-          step('three-histories', 'b is cut'),
+          step('divergence-in-equal-length-logs', 'b is cut'),
           comparison('truncation-by-epoch'),
           comparison('epoch-in-the-fetch'),
         ],

@@ -39,7 +39,7 @@ export const monitoringQuestions: readonly QuestionGroup[] = [
           'Only acks=all writes fail. Writes with acks=1 and acks=0 are accepted, but since Kafka 3.7 consumers cannot read them yet. The metric caps min.insync.replicas at the number of replicas, and it does not count leaderless partitions.',
         keywords: ['metrics', 'monitoring', 'alert'],
         covers: ['13'],
-        shown: [step('acked-and-invisible', 'not read'), comparison('visible-below-minimum')],
+        shown: [step('unreadable-below-min-isr', 'not read'), comparison('visible-below-minimum')],
       },
     ],
   },
@@ -57,7 +57,7 @@ export const monitoringQuestions: readonly QuestionGroup[] = [
           'There is another cause when the ISR is below min.insync.replicas. The high watermark is stalled, so a follower that is far behind can reach it with one fetch and rejoin. The next ISR check removes the follower again (KAFKA-19996).',
         keywords: ['flapping', 'ISR shrink', 'ISR expansion', 'unstable ISR'],
         covers: [],
-        shown: [step('in-and-out-again', 'in'), step('in-and-out-again', 'out')],
+        shown: [step('isr-flapping', 'in'), step('isr-flapping', 'out')],
       },
       {
         id: 'leader-dies-meanwhile',
@@ -70,7 +70,7 @@ export const monitoringQuestions: readonly QuestionGroup[] = [
         covers: ['14'],
         shown: [
           step('unconfirmed-shrink', 'elected'),
-          step('the-last-one-is-kept', '1 leads'),
+          step('last-isr-member-without-elr', '1 leads'),
           step('last-known-leader', 'elected'),
           comparison('eligible-leader-replicas'),
           comparison('last-known-leader-alive'),

@@ -26,7 +26,7 @@ const LINKS_OF_STEP: Record<MethodStep, Pick<AnswerSection, 'messages' | 'shown'
   },
   settings: {
     messages: ['UNDER_MIN_ISR', 'REASSIGNMENT_STILL_IN_PROGRESS'],
-    shown: [step('more-than-there-are', 'accepted')],
+    shown: [step('min-isr-above-replication-factor', 'accepted')],
   },
 };
 
@@ -81,19 +81,22 @@ export const operatingQuestions: readonly QuestionGroup[] = [
           'Consumers read only below the high watermark, which stops while the ISR is smaller than min.insync.replicas or an ISR member does not fetch. A group also needs its partition of __consumer_offsets. Producers with acks=1 notice neither problem.',
         keywords: ['consumer stuck', 'consumers stopped', 'consumer gets no records'],
         covers: [],
-        shown: [step('acked-and-invisible', 'not read')],
+        shown: [step('unreadable-below-min-isr', 'not read')],
         sections: [
           {
             title: 'The ISR is smaller than min.insync.replicas',
             text: 'Since Kafka 3.7, the high watermark does not advance in this state. Writes with acks=1 still succeed, but consumers get no new records and no error. Run kafka-topics.sh --describe --under-min-isr-partitions, and bring back the missing brokers.',
             messages: ['UNDER_MIN_ISR', 'NOT_ENOUGH_REPLICAS'],
-            shown: [step('acked-and-invisible', 'visible'), comparison('visible-below-minimum')],
+            shown: [
+              step('unreadable-below-min-isr', 'visible'),
+              comparison('visible-below-minimum'),
+            ],
           },
           {
             title: 'An ISR member has stopped fetching',
             text: 'The high watermark waits for every ISR member. By default, a crashed follower is removed after about 9 s, and one that is alive but does not fetch after 30 to 45 s. Without an active controller, no follower can be removed, and the wait has no end.',
             messages: ['SHRINKING_ISR', 'BROKER_FENCED', 'ACTIVE_CONTROLLER_COUNT'],
-            shown: [step('slow-follower', 'read'), step('no-answer', 'pending')],
+            shown: [step('slow-follower', 'read'), step('shrink-without-controller', 'pending')],
           },
           {
             title: 'The partition has no leader',
@@ -145,7 +148,10 @@ export const operatingQuestions: readonly QuestionGroup[] = [
           'settings against data loss',
         ],
         covers: [],
-        shown: [step('acks-and-min-isr', 'two left'), step('the-whole-isr', 'two of 3')],
+        shown: [
+          step('acks-and-min-isr', 'two left'),
+          step('acks-all-waits-for-the-isr', 'two of 3'),
+        ],
         sections: [
           {
             title: 'The setting trades copies against availability',
@@ -157,7 +163,7 @@ export const operatingQuestions: readonly QuestionGroup[] = [
             title: 'The default of 1 can lose acknowledged records',
             text: 'When the followers have left the ISR, the leader alone acknowledges acks=all writes. If that broker then loses its disk or its power, the records can be lost. Choose 1 only if accepting writes matters more than keeping them.',
             messages: [],
-            shown: [step('the-default-pair', 'lost')],
+            shown: [step('acks-all-with-min-isr-1', 'lost')],
           },
           {
             title: 'Without the ELR, a minimum of 2 can lose them too',
@@ -169,25 +175,28 @@ export const operatingQuestions: readonly QuestionGroup[] = [
             title: 'A minimum equal to the replication factor blocks every restart',
             text: 'With three replicas and a minimum of 3, or two and 2, any stopped broker makes acks=all writes fail. Two replicas therefore cannot give both a second copy and restarts without an outage.',
             messages: ['NOT_ENOUGH_REPLICAS'],
-            shown: [step('as-many-as-there-are', 'refused')],
+            shown: [step('min-isr-3-blocks-writes', 'refused')],
           },
           {
             title: 'A minimum above the replication factor adds no safety',
             text: 'Since Kafka 3.7, the minimum is capped at the number of replicas, so a topic with one replica accepts writes with one copy. Earlier versions reject every acks=all write to such a topic.',
             messages: [],
-            shown: [step('more-than-there-are', 'accepted')],
+            shown: [step('min-isr-above-replication-factor', 'accepted')],
           },
           {
             title: 'The setting does not protect acks=1',
             text: 'The leader accepts acks=1 and acks=0 writes whatever the size of the ISR. Since Kafka 3.7, consumers cannot read those records until the ISR has reached the minimum again.',
             messages: ['UNDER_MIN_ISR'],
-            shown: [step('acked-and-invisible', 'not read')],
+            shown: [step('unreadable-below-min-isr', 'not read')],
           },
           {
             title: 'Change it while every replica is in sync',
             text: 'Set it for a topic with kafka-configs.sh --alter --add-config min.insync.replicas=2. Raising it above the size of the ISR blocks writes at once. Any change also clears the eligible leader replicas, which an offline partition may need for a clean election.',
             messages: [],
-            shown: [step('min-isr-raised', 'refused'), step('forgotten-candidates', 'forgotten')],
+            shown: [
+              step('min-isr-raised', 'refused'),
+              step('min-isr-change-clears-elr', 'forgotten'),
+            ],
           },
         ],
       },

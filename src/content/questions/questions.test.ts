@@ -92,7 +92,7 @@ describe('the questions', () => {
       ({ id }) => id === 'does-a-follower-truncate-to-the-high-watermark',
     );
     const stories = scenarios.filter(({ id }) =>
-      ['cut-to-high-watermark', 'divergence-after-two-crashes'].includes(id),
+      ['truncation-to-high-watermark', 'divergence-after-two-crashes'].includes(id),
     );
     const openings = [question?.exact, ...stories.map(({ start }) => start.text)];
     expect(openings).toEqual(Array(3).fill(expect.stringMatching(/since Kafka 0\.11\b.*2017/i)));

@@ -14,7 +14,7 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         exact:
           'The follower needs no instruction to do so, and it never asks to rejoin. The leader sees its progress from its fetch requests.',
         covers: [],
-        shown: [step('slow-follower', 'gives up'), step('as-far-as-the-watermark', 'not yet')],
+        shown: [step('slow-follower', 'gives up'), step('rejoin-at-high-watermark', 'not yet')],
       },
       {
         id: 'how-far',
@@ -26,9 +26,9 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         keywords: ['rejoin the ISR', 'replica stays out of sync'],
         covers: ['10'],
         shown: [
-          step('as-far-as-the-watermark', 'in'),
-          step('start-of-the-epoch', 'kept out'),
-          step('fenced-and-complete', 'complete'),
+          step('rejoin-at-high-watermark', 'in'),
+          step('rejoin-at-leader-epoch-start', 'kept out'),
+          step('fenced-broker-cannot-rejoin', 'complete'),
         ],
       },
       {
@@ -40,7 +40,7 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         exact:
           'The follower only has to reach the high watermark. The high watermark moves too, but it waits for any replica that counts as caught up and is eligible to join.',
         covers: ['10'],
-        shown: [step('as-far-as-the-watermark', 'all'), comparison('reach-the-epoch-start')],
+        shown: [step('rejoin-at-high-watermark', 'all'), comparison('reach-the-epoch-start')],
       },
       {
         id: 'how-it-joins',
@@ -51,7 +51,10 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         exact:
           'While the request is in flight, the high watermark already waits for the new member. The new member counts towards min.insync.replicas only after the controller confirms the change.',
         covers: [],
-        shown: [step('counts-when-sent', 'waits'), step('acked-and-invisible', 'proposed')],
+        shown: [
+          step('maximal-isr-during-expansion', 'waits'),
+          step('unreadable-below-min-isr', 'proposed'),
+        ],
       },
       {
         id: 'full-redundancy',
@@ -82,7 +85,7 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
           step('stale-alter-partition', 'rejected'),
           step('slow-follower', 'back'),
           comparison('no-epoch-for-a-shrink'),
-          step('granted-too-late', 'refused'),
+          step('alter-partition-with-stale-broker-epoch', 'refused'),
         ],
       },
     ],

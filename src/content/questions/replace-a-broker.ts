@@ -15,13 +15,13 @@ export const replaceABroker: AskedQuestion = {
       title: 'First, look for offline partitions',
       text: 'Run kafka-topics.sh --describe --unavailable-partitions. If it lists a partition of the dead broker, that broker may have had the only complete log. Do not start its id with an empty disk: it can be elected, and the other replicas then truncate their logs to match. Recover the disk, and back up the partition’s directory of every replica. Then start every broker that is listed in Isr, Elr or LastKnownElr, in that order.',
       messages: ['OFFLINE_PARTITIONS'],
-      shown: [step('trusted-and-empty', 'read')],
+      shown: [step('empty-log-wins-clean-election', 'read')],
     },
     {
       title: 'If a partition is offline and the disk is lost',
       text: 'First start every broker that is listed in Isr or Elr, except the dead one. A follower in the ELR that did not crash has every committed record, and is elected without loss. If the partition stays offline, decide on an unclean election before the empty replacement starts, because Kafka can elect the replacement as the last ISR member or the last known leader. Back up every replica’s directory of the partition, and compare their logs with kafka-dump-log.sh. An unclean election takes the first running replica in the list, so start the one with the most complete log, and stop any that come before it. Check first that their other partitions can spare them. Then run kafka-leader-election.sh --election-type unclean for that partition. Any acknowledged records that the new leader lacks are lost.',
       messages: ['ELECTED_FROM_ELR', 'UNCLEAN_LEADER_ELECTION'],
-      shown: [step('the-other-copy', '3 leads'), step('last-replica-standing', 'elected')],
+      shown: [step('elr-prevents-data-loss', '3 leads'), step('last-replica-standing', 'elected')],
     },
     {
       title: 'With the same id',

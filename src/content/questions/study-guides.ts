@@ -25,9 +25,9 @@ export const studyGuideQuestions: readonly QuestionGroup[] = [
         keywords: ['remote LEO', 'remote replica', 'update LEO and high watermark'],
         shown: [step('how-a-record-is-committed', 'tracked')],
         sections: {
-          fetch: { shown: [step('second-fetch', 'stored')] },
-          leader: { shown: [step('second-fetch', 'counted')] },
-          follower: { shown: [step('second-fetch', 'told')] },
+          fetch: { shown: [step('commit-takes-two-fetches', 'stored')] },
+          leader: { shown: [step('commit-takes-two-fetches', 'counted')] },
+          follower: { shown: [step('commit-takes-two-fetches', 'told')] },
         },
       }),
       translatedQuestion(truncation, {
@@ -36,11 +36,11 @@ export const studyGuideQuestions: readonly QuestionGroup[] = [
         keywords: ['KIP-101', 'KIP-279', 'leader epoch'],
         shown: [step('log-truncation', 'truncated'), comparison('truncation-by-epoch')],
         sections: {
-          loss: { shown: [step('cut-to-high-watermark', 'cut'), comparison('lost-record')] },
+          loss: { shown: [step('truncation-to-high-watermark', 'cut'), comparison('lost-record')] },
           divergence: {
             shown: [step('divergence-after-two-crashes', 'diverged'), comparison('two-crashes')],
           },
-          today: { shown: [step('three-histories', 'b is cut')] },
+          today: { shown: [step('divergence-in-equal-length-logs', 'b is cut')] },
           remains: { shown: [comparison('diverged')] },
         },
       }),

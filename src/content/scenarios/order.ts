@@ -192,4 +192,6 @@ export const TRANSLATED_ARTICLES: readonly string[] = [
   'elr-prevents-data-loss',
   'two-replicas',
   'follower-behind-the-log-start',
+  'follower-gc-pause',
+  'isolated-leader',
 ];

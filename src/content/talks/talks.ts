@@ -38,7 +38,7 @@ const SECTIONS = {
   'disk-failure': 'disk',
   'reading-from-a-follower': 'zones',
   'moving-a-replica': 'move',
-  'three-predicates': 'conditions',
+  'isr-membership-conditions': 'conditions',
   'two-ways-acks-all-fails': 'errors',
   'min-insync': 'minimum',
   'fence-a-stale-leader': 'epoch',
@@ -280,7 +280,7 @@ const CHAPTER: Outline = {
   modelId: 'minikafka',
   welcome: 'chapterWelcome',
   notes: {
-    'three-predicates': {
+    'isr-membership-conditions': {
       start: 'conditionsStart',
       near: 'conditionsNear',
       far: 'conditionsFar',

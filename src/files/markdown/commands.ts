@@ -4,7 +4,7 @@ import { InputError } from '#core/model';
 import { anyCommand } from '#models/command-schema';
 import { ALL_COMMANDS, offeredTypes } from '#models/index';
 import { completeCommand } from '../complete-command';
-import type { Fields } from '../json';
+import type { Fields } from '#core/fields';
 import { readField } from '../normalize';
 import { lineFieldsOf, usageOf } from './line-shape';
 import t from '#texts/markdown-errors';
@@ -35,8 +35,8 @@ function givenFields(type: string): Fields {
 }
 
 /**
- * The command, with its fields in the order in which they are written. For an unknown one, the error suggests a command
- * of the model, or one of `otherWords`. Throws InputError.
+ * For an unknown command, the error suggests a command of the model, or
+ * one of `otherWords`. Throws InputError.
  */
 export function readCommand(
   line: string,
@@ -45,7 +45,7 @@ export function readCommand(
 ): Command {
   const fields =
     jsonOf(line) ?? fieldsOfLine(line, () => [...offeredTypes(modelId).map(nameOf), ...otherWords]);
-  return inOrderOf(fields, readField(anyCommand, fields, ''));
+  return readField(anyCommand, fields, '');
 }
 
 function fieldsOfLine(line: string, offered: () => readonly string[]): Fields {
@@ -74,24 +74,4 @@ export function writeCommand(command: Command): string {
 export function commandUsage(type: string): string {
   const schema = ALL_COMMANDS.get(type)?.schema;
   return `${nameOf(type)} ${schema ? usageOf(lineFieldsOf(schema, 'type', givenFields(type))) : ''}`.trim();
-}
-
-/** A value with the keys of its objects in the order of another spelling of it. A validation sorts them. */
-export function inOrderOf<Value>(written: unknown, value: Value): Value {
-  if (
-    typeof value !== 'object' ||
-    value === null ||
-    typeof written !== 'object' ||
-    written === null
-  )
-    return value;
-  const at = (key: string | number): unknown => Reflect.get(written, key);
-  if (Array.isArray(value))
-    return value.map((item: unknown, index) => inOrderOf(at(index), item)) as Value;
-  const keys = [...new Set([...Object.keys(written), ...Object.keys(value)])].filter((key) =>
-    Object.hasOwn(value, key),
-  );
-  return Object.fromEntries(
-    keys.map((key) => [key, inOrderOf(at(key), Reflect.get(value, key))]),
-  ) as Value;
 }

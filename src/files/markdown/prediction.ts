@@ -4,7 +4,8 @@ import { InputError } from '#core/model';
 import { LESSON_PARTS } from '#lessons/lesson-schema';
 import type { Probe, ProbeValue, Question } from '#lessons/scenario';
 import { validate } from '#input/validate';
-import type { Fields } from '../json';
+import { withAssumption } from '#migrations/lesson';
+import type { Fields } from '#core/fields';
 import { likelyName, matchingName } from '../names';
 import { normalize } from '../normalize';
 import { BULLET, type Fence } from './blocks';
@@ -91,11 +92,11 @@ function choiceOf(item: string, about: Probe): Question['choices'][number] {
   const [main = '', added] = item.split(ASSUMES);
   const [, before = '', after = ''] = CHOICE.exec(joined(main)) ?? [];
   const answer = before.trim().replace(/ assumes$/i, '');
-  const [ifOnly, feedback] = answer === before.trim() ? [added ?? '', after] : [after, ''];
+  const [assumption, given] = answer === before.trim() ? [added ?? '', after] : [after, ''];
+  const feedback = withAssumption(plainText(given.trim()), plainText(assumption.trim()));
   return {
     answer: answerOf(answer.replace(/^[`*]+|[`*]+$/g, ''), about),
-    ...(ifOnly.trim() !== '' && { ifOnly: plainText(ifOnly.trim()) }),
-    ...(feedback.trim() !== '' && { feedback: plainText(feedback.trim()) }),
+    ...(feedback !== '' && { feedback }),
   };
 }
 
@@ -136,7 +137,7 @@ export function writePrediction(
 ): Omit<Fence, 'lines' | 'line' | 'kind'> & { lines: readonly string[] } {
   const { ask, about, corrects, choices } = question;
   const info = `predict ${writeLine(questionSchema.entries.about, about)}${corrects === undefined ? '' : ` corrects=${corrects}`}`;
-  const texts = [ask, ...choices.flatMap((choice) => choiceLines(choice, about))];
+  const texts = [ask, ...choices.map((choice) => choiceLine(choice, about))];
   const fence = {
     kind: 'fence',
     info,
@@ -155,15 +156,11 @@ export function writePrediction(
     : { info: 'predict', lines: [quoted(question)] };
 }
 
-function choiceLines(
-  { answer, ifOnly, feedback }: Question['choices'][number],
-  { of }: Probe,
-): readonly string[] {
+function choiceLine({ answer, feedback }: Question['choices'][number], { of }: Probe): string {
   const word = (each: number | string): string =>
     typeof each === 'number' || each === 'none' ? String(each) : spell(each);
   const isList = ['isr', 'elr', 'values', 'readValues'].includes(of);
   const list = typeof answer === 'object' ? answer.map(word).join(', ') : '';
   const start = `- ${typeof answer !== 'object' ? word(answer) : isList ? list || 'none' : `[${list}]`}`;
-  if (feedback === undefined) return [ifOnly === undefined ? start : `${start} assumes: ${ifOnly}`];
-  return [`${start}: ${feedback}`, ...(ifOnly === undefined ? [] : [`  assumes: ${ifOnly}`])];
+  return feedback === undefined ? start : `${start}: ${feedback}`;
 }

@@ -3,7 +3,8 @@ import * as v from 'valibot';
 import { InputError } from '#core/model';
 import { brokerId, endPoint, nodeId, recordValue } from '#input/schemas';
 import { validate } from '#input/validate';
-import { booleanOf, isObject, parseJsonWithComments, type Fields } from '../json';
+import { isObject, type Fields } from '#core/fields';
+import { booleanOf, parseJsonWithComments } from '../json';
 import { foldName, matchingName } from '../names';
 import { choicesOf, normalize, shapeOf } from '../normalize';
 import {

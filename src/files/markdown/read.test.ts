@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { shortHash } from '#core/short-hash';
 import { kafkaBasics } from '#models/kafka/basics';
+import { MODELS } from '#models/index';
 import { FileError } from '../file-error';
 import { identify, looksLikeOurs } from '../read-file';
 import { readCommand } from './commands';
@@ -247,7 +248,7 @@ describe('steps', () => {
     expect(read(`${html}\n${step('produce a')}`).start.text).toBe(html);
   });
 
-  test('`assumes` is the spelling of ifOnly', () => {
+  test('`assumes` becomes a sentence of feedback', () => {
     const { steps } = read(
       step('crash 1') +
         block(
@@ -259,7 +260,7 @@ describe('steps', () => {
     );
     expect(steps[0]?.question?.choices).toEqual([
       { answer: 1 },
-      { answer: 'none', ifOnly: 'a crash is noticed at once' },
+      { answer: 'none', feedback: 'Your guess assumes that a crash is noticed at once.' },
     ]);
   });
 });
@@ -285,12 +286,27 @@ test('settings have Kafka’s names and units, and MiniKafka’s commands choose
   expect(read(step('produce a', 'fetchFollowers')).modelId).toBe('minikafka');
 });
 
-test('a base never changes', () => {
-  const hashes = ['kafka/1', 'kafka/2', 'minikafka/1'].map((base) =>
-    shortHash(JSON.stringify(read(withHead(`base: ${base}`)).config)),
-  );
-  expect(hashes).toEqual(['bfeadd24', 'c1a52194', '81e5d3aa']);
+test('a base never changes, and neither do the settings of a document that names none', () => {
+  const hashOf = (head: string) => shortHash(JSON.stringify(read(withHead(head)).config));
+  const bases = ['kafka/1', 'kafka/2', 'kafka/3', 'minikafka/1'];
+  expect(bases.map((base) => hashOf(`base: ${base}`))).toMatchInlineSnapshot(`
+    [
+      "29e7fd31",
+      "367fa912",
+      "3b504841",
+      "81e5d3aa",
+    ]
+  `);
+  expect(hashOf('title: Mine')).toBe(hashOf('base: kafka/3'));
+  expect(hashOf('model: minikafka')).toBe(hashOf('base: minikafka/1'));
 });
+
+test.each(MODELS)(
+  'the built-in documents of $id, which name no base, have its defaults',
+  (model) => {
+    expect(read(withHead(`model: ${model.id}`)).config).toEqual(model.defaultConfig);
+  },
+);
 
 const MISTAKES = [
   step('produce a acks 1'),

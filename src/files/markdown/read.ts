@@ -1,18 +1,18 @@
 /** Reads a lesson in Markdown. It becomes the fields of a lesson file, which the one reader of those then checks. */
 import { InputError } from '#core/model';
-import { scenarioIdOf } from '#input/scenario-aliases';
 import { LESSON_BYTES_MAX } from '#lessons/lesson-limits';
 import { lessonSchema } from '#lessons/lesson-schema';
 import type { Scenario } from '#lessons/scenario';
+import { BASES, MARKDOWN_VERSION } from '#migrations/bases';
 import { ALL_COMMANDS, MODELS } from '#models/index';
 import { modelFor } from '../command-types';
-import type { Fields } from '../json';
+import type { Fields } from '#core/fields';
 import { readLesson } from '../lesson-format';
 import { foldName, matchingName } from '../names';
 import { checkSize, type Source } from '../read-file';
 import t from '#texts/markdown-errors';
 import { outlineOf, type Outline } from './sections';
-import { BASES, configOf } from './settings';
+import { configOf } from './settings';
 import { errorAt, FieldLines } from './source-lines';
 import { stepsOf } from './steps';
 import { partOf, readTryIt, withParts } from './try-it';
@@ -53,8 +53,6 @@ export const CHALLENGE_WAIT_MS = 120_000;
 export interface Document {
   readonly lesson: Scenario;
   readonly lines: FieldLines;
-  /** The lesson before its validation, with the fields of each object in the order in which they are written. */
-  readonly written: Fields;
   readonly outline: Outline;
 }
 
@@ -64,8 +62,8 @@ export function readMarkdown({ text, name }: Source): Document {
   const lines = new FieldLines();
   try {
     const outline = outlineOf(text);
-    const written = lessonFields(outline, lines);
-    return { lesson: readLesson(written, name), lines, written, outline };
+    const lesson = readLesson(lessonFields(outline, lines), name, MARKDOWN_VERSION);
+    return { lesson, lines, outline };
   } catch (error) {
     throw error instanceof InputError ? lines.locate(error) : error;
   }
@@ -120,19 +118,11 @@ function lessonFields(outline: Outline, lines: FieldLines): Fields {
       takeaway: takeaway?.text ?? '',
       ...(given && { challenge: { hint: '', success: '', waitMs: CHALLENGE_WAIT_MS, ...given } }),
       ...(related && {
-        related: relatedIn(related, reading),
+        related: fieldOfNode(conclusionEntries.related, related, 'conclusion.related', reading),
       }),
     };
   }
   return fields;
-}
-
-/** The ids of scenarios, which an author knows by the ends of their URLs. */
-function relatedIn(node: Node, reading: Reading): unknown {
-  const names = fieldOfNode(conclusionEntries.related, node, 'conclusion.related', reading);
-  return (names as readonly unknown[]).map((name) =>
-    typeof name === 'string' ? scenarioIdOf(name) : name,
-  );
 }
 
 /** A Try it's settings change the lesson's, unless they name a base of their own. */
@@ -148,7 +138,7 @@ function configIn(node: Node, reading: Reading): unknown {
   const whole = partOf(node, 'config');
   reading.lines.add('config', whole?.line ?? [...settings.values()][0]?.line ?? node.line);
   if (whole === undefined)
-    return configOf(settings, baseOf(node)?.config, {
+    return configOf(settings, baseOf(node), {
       ...reading,
       otherNames: FIELDS,
     });
@@ -158,7 +148,12 @@ function configIn(node: Node, reading: Reading): unknown {
 }
 
 function baseOf(head: Node) {
-  return BASES.get(choiceIn(head, 'base', [...BASES.keys()]) ?? '');
+  const named = choiceIn(
+    head,
+    'base',
+    BASES.map(({ name }) => name),
+  );
+  return BASES.find(({ name }) => name === named);
 }
 
 /** Kafka, unless only MiniKafka has all of the commands. */

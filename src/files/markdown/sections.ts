@@ -1,13 +1,14 @@
 /** Groups a document's blocks under their headings. A translation has the same structure, with only the words. */
 import { STEP_NAME_MAX } from '#lessons/lesson-limits';
+import { RETIRED_BLOCKS } from '#migrations/lesson';
 import { blocksOf, type Block, type Fence } from './blocks';
 import t from '#texts/markdown-errors';
 import { plainText } from './prose';
 import { errorAt, readingLine, type Line } from './source-lines';
 import { unknownName } from './unknown-name';
 
-/** `course` and `try2` are for the built-in lessons, and anyone else ignores them. */
-const SINGLE_BLOCKS = ['try', 'challenge', 'course', 'try2'] as const;
+/** `course` is for the built-in lessons, and anyone else ignores it. */
+const SINGLE_BLOCKS = ['try', 'challenge', 'course'] as const;
 /** Ends a heading whose commands are no step. */
 export const NO_STEP = '{-}';
 
@@ -108,7 +109,7 @@ function textOf(lines: readonly Line[]): string {
 function sectionOf(group: readonly Block[]): Section {
   const [first] = group;
   const fences = group.filter((block) => block.kind === 'fence');
-  const names = ['run', 'predict', ...SINGLE_BLOCKS];
+  const names = ['run', 'predict', ...SINGLE_BLOCKS, ...RETIRED_BLOCKS];
   const unknown = fences.find((fence) => !names.includes(nameOf(fence)));
   if (unknown !== undefined) {
     const reason =

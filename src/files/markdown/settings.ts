@@ -2,15 +2,15 @@
 import { InputError, type ClusterConfig } from '#core/model';
 import { sameData } from '#core/same-data';
 import { whole } from '#input/schemas';
+import { BASES, type Base } from '#migrations/bases';
 import { commonConfigEntries } from '#models/common/config';
 import { modelOf } from '#models/index';
 import { initialClients } from '#models/kafka/client-schemas';
 import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '#models/kafka/commands/client-settings';
 import { configSchema } from '#models/kafka/config-schema';
 import { settingsOf } from '#models/kafka/defaults';
-import { kafkaCluster } from '#models/kafka/scenario-config';
 import { KAFKA_NAMES, kafkaNameOf } from '../config-shorthand';
-import { isObject, type Fields } from '../json';
+import { isObject, type Fields } from '#core/fields';
 import { matchingName } from '../names';
 import { fieldOf, readField } from '../normalize';
 import { completeConfig, readConfig } from '../run-config';
@@ -21,51 +21,6 @@ import { errorAt, readingLine } from './source-lines';
 import { unknownName } from './unknown-name';
 import { nodeValueOf } from './write-yaml';
 import { fieldOfNode, type Node, type Reading } from './yaml';
-
-/**
- * What `base` can name. Without it, a document has the defaults of a new run, which a release may change. These never
- * change, because links and stored branches depend on the runs of documents that name them.
- */
-export const BASES: ReadonlyMap<string, { modelId: string; config: ClusterConfig }> = new Map([
-  [
-    'kafka/3',
-    {
-      modelId: 'kafka',
-      config: kafkaCluster({
-        kafka: {
-          autoLeaderRebalance: true,
-          startAtRest: true,
-          orderedConnections: true,
-          exactLogStart: true,
-        },
-      }),
-    },
-  ],
-  [
-    'kafka/2',
-    {
-      modelId: 'kafka',
-      config: kafkaCluster({
-        kafka: { autoLeaderRebalance: true, startAtRest: true, orderedConnections: true },
-      }),
-    },
-  ],
-  ['kafka/1', { modelId: 'kafka', config: kafkaCluster() }],
-  [
-    'minikafka/1',
-    {
-      modelId: 'minikafka',
-      config: {
-        brokers: [1, 2, 3],
-        minInsyncReplicas: 2,
-        replicaLagMaxOffsets: 0,
-        replicaLagTimeMaxMs: 10_000,
-        replicaFetchMaxBytes: 1_048_576,
-        startMs: 0,
-      },
-    },
-  ],
-]);
 
 const KAFKA = configSchema.entries.kafka.wrapped.entries;
 const COMMON = Object.keys(commonConfigEntries);
@@ -108,7 +63,7 @@ const ELSEWHERE: readonly (readonly [
  */
 export function configOf(
   settings: ReadonlyMap<string, Node>,
-  base: ClusterConfig | undefined,
+  base: Base | undefined,
   { otherNames, ...reading }: Reading & { otherNames: readonly string[] },
 ): unknown {
   const isKafka = reading.modelId === 'kafka';
@@ -153,7 +108,9 @@ export function configOf(
       kafka['replicas'] = readingLine(node.line, () => replicasOf(value, brokers ?? 3));
     } else (path === 'config' ? config : kafka)[name] = settingValue(name, value);
   }
-  return completeConfig(modelOf(reading.modelId), config, base);
+  return completeConfig(modelOf(reading.modelId), config, {
+    base: (base ?? usualBase(reading.modelId)).config,
+  });
 }
 
 function settingValue(name: string, value: unknown): unknown {
@@ -179,42 +136,36 @@ function unknownSetting(given: string, known: readonly string[], isKafka: boolea
   );
 }
 
-/** The fewest settings that give a configuration, with their base. Null if no base leads to it. */
-export function fewestSettings(modelId: string, config: ClusterConfig): Fields | null {
-  const { version } = settingsOf(config);
-  const named = version === undefined ? {} : { kafka: version };
-  const spellings = [...BASES].flatMap(([base, frozen]) => {
-    if (frozen.modelId !== modelId) return [];
-    const from = readConfig(
-      modelOf(modelId),
-      { brokers: config.brokers, ...(modelId === 'kafka' && { kafka: {} }), ...named },
-      frozen.config,
-    );
-    const differences = differencesOf({ ...from, brokers: frozen.config.brokers }, config);
-    return differences === null ? [] : [{ base, ...named, ...differences }];
-  });
-  return (
-    spellings.sort((one, other) => Object.keys(one).length - Object.keys(other).length)[0] ?? null
-  );
+/** The base of a document that names none. */
+function usualBase(modelId: string): Base {
+  const base = BASES.find((each) => each.modelId === modelId);
+  if (base === undefined) throw new Error(`The model ${modelId} has no base.`);
+  return base;
 }
 
-/** Null if a field would have to be taken out of `from`. */
-function differencesOf(from: Fields, to: Fields, prefix = ''): Fields | null {
-  if (Object.keys(from).some((key) => !(key in to))) return null;
+/** The base and the settings that give a configuration. */
+export function settingsFor(modelId: string, config: ClusterConfig): Fields {
+  const { version } = settingsOf(config);
+  const named = version === undefined ? {} : { kafka: version };
+  const base = usualBase(modelId);
+  const typed = { brokers: config.brokers, ...named };
+  const from = readConfig(modelOf(modelId), typed, { base: base.config });
+  const differences = differencesOf({ ...from, brokers: base.config.brokers }, config);
+  return { base: base.name, ...named, ...differences };
+}
+
+function differencesOf(from: Fields, to: Fields, prefix = ''): Fields {
   const found: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(to)) {
     const old = from[key];
     if (sameData(value, old)) continue;
     if (isObject(old) && isObject(value)) {
-      const inner = differencesOf(old, value, 'kafka.');
-      if (inner === null) return null;
-      Object.assign(found, inner);
+      Object.assign(found, differencesOf(old, value, 'kafka.'));
     } else if (key === 'clients' && isObject(value)) {
       const used = CLIENTS.filter((name) => !sameData(value[name], []));
       for (const name of used.length > 0 ? used : CLIENTS)
         found[name] = nodeValueOf(initialClients.entries[name], value[name], name);
-    } else if (key === 'kafka') return null;
-    else
+    } else
       found[COMMON.includes(key) ? prefix + kafkaNameOf(key) : kafkaNameOf(key)] = spelled(
         key,
         value,

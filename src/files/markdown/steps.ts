@@ -3,7 +3,7 @@ import { InputError } from '#core/model';
 import { readTryPosition } from '#input/try-position';
 import { LESSON_COMMANDS_MAX, STEP_NAME_MAX } from '#lessons/lesson-limits';
 import { LESSON_PARTS } from '#lessons/lesson-schema';
-import type { Fields } from '../json';
+import type { Fields } from '#core/fields';
 import { readCommand } from './commands';
 import t from '#texts/markdown-errors';
 import { readPrediction } from './prediction';
@@ -119,7 +119,7 @@ export function labelled({
     if (heading.label !== null || !heading.isStep) return { section, label: heading.label };
     const own = slugOf(heading.name);
     // A Try it's positions begin with `try`.
-    const slug = fences.has('try') && readTryPosition(own)?.name === 'try' ? `step-${own}` : own;
+    const slug = fences.has('try') && readTryPosition(own) !== null ? `step-${own}` : own;
     let label = slug;
     while (taken.has(label))
       label = `${slug}-${counts.set(slug, (counts.get(slug) ?? 0) + 1).get(slug)}`;

@@ -7,7 +7,7 @@ import type { Cause, TryIt } from '#lessons/try-it/try-it';
 import { configSchema } from '#models/kafka/config-schema';
 import { commonConfigEntries } from '#models/common/config';
 import { kafkaNameOf } from '../config-shorthand';
-import { isObject, type Fields } from '../json';
+import { isObject, type Fields } from '#core/fields';
 import { matchingName } from '../names';
 import { fieldOf } from '../normalize';
 import { readCommand, writeCommand } from './commands';

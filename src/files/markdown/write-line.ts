@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { InputError } from '#core/model';
 import { sameData } from '#core/same-data';
 import { recordValue } from '#input/schemas';
-import { isObject, type Fields } from '../json';
+import { isObject, type Fields } from '#core/fields';
 import { shapeOf } from '../normalize';
 import { alternativesOf, bare, lineFieldsOf, isTime, lineName } from './line-shape';
 import { timeText } from './quantity';

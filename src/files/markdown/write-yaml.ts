@@ -3,7 +3,7 @@ import type * as v from 'valibot';
 import { parseDocument } from 'yaml';
 import type { Command } from '#core/command';
 import { anyCommand } from '#models/command-schema';
-import { isObject, type Fields } from '../json';
+import { isObject, type Fields } from '#core/fields';
 import { shapeOf } from '../normalize';
 import { writeCommand } from './commands';
 import { bare, lineFieldsOf, isTime, lineName } from './line-shape';

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
-import { withOneTryIt } from '#lessons/try-it/try-it';
 import plain from '#content/course/leader-failover.md';
 import { InputError } from '#core/model';
 import { defined } from '#core/testing/defined';
@@ -46,7 +45,7 @@ function expectSameAfterReading(lessons: fc.Arbitrary<unknown>): void {
 
 test('every built-in scenario reads back the same, and needs no JSON', () => {
   for (const scenario of scenarios) {
-    expect(readBack(scenario)).toEqual(withOneTryIt(scenario));
+    expect(readBack(scenario)).toEqual(scenario);
     expect(writeMarkdown(scenario), scenario.id).not.toContain('{"');
   }
 });

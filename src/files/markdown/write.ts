@@ -6,15 +6,14 @@ import { lessonStepsOf } from '#lessons/check';
 import { without } from '#lessons/edit';
 import { LESSON_PARTS, lessonSchema } from '#lessons/lesson-schema';
 import type { LessonStep, Scenario } from '#lessons/scenario';
-import { withOneTryIt } from '#lessons/try-it/try-it';
-import type { Fields } from '../json';
+import type { Fields } from '#core/fields';
 import { writeCommand } from './commands';
 import { writePrediction } from './prediction';
 import { markdownOf } from './prose';
 import { CHALLENGE_WAIT_MS, HEAD_FIELDS, readMarkdown } from './read';
 import { readValidLine } from './read-line';
 import { NO_STEP, slugOf } from './sections';
-import { fewestSettings } from './settings';
+import { settingsFor } from './settings';
 import { tryItFields } from './try-it';
 import { quoted } from './words';
 import { readsBack, writeLine } from './write-line';
@@ -27,8 +26,7 @@ type LessonCommand = Scenario['steps'][number];
 /** The checks and the expected violations that are written as lines of their steps. */
 type InSteps = Pick<Scenario, 'checks' | 'breaks'>;
 
-export function writeMarkdown(scenario: Scenario): string {
-  const lesson = withOneTryIt(scenario);
+export function writeMarkdown(lesson: Scenario): string {
   const labels = lessonStepsOf(lesson).map(({ step }) => step.label);
   const followSteps = (own: readonly string[]) =>
     isInOrder(own.map((label) => labels.indexOf(label)));
@@ -132,8 +130,8 @@ function isInOrder(positions: readonly number[]): boolean {
 
 /** Null if no settings give exactly this configuration. */
 function exactSettings(modelId: string, config: ClusterConfig): Fields | null {
-  const settings = fewestSettings(modelId, config);
-  const text = ['---', ...writeYaml(settings ?? {}), '---'].join('\n');
+  const settings = settingsFor(modelId, config);
+  const text = ['---', ...writeYaml(settings), '---'].join('\n');
   return readsBack(config, () => readMarkdown({ text, name: null }).lesson.config)
     ? settings
     : null;

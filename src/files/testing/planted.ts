@@ -14,7 +14,7 @@ const question = (name: string, about: object = { of: 'leader' }) => ({
   about,
   choices: [
     { answer: 1, feedback: `@${name}-feedback` },
-    { answer: 0, ifOnly: `@${name}-assumption` },
+    { answer: 0, feedback: `@${name}-assumption` },
   ],
 });
 

@@ -58,12 +58,6 @@ export const question = v.strictObject({
   corrects: optional(v.picklist(MISCONCEPTION_IDS)),
   /** The value that the model computes after the command. The choice with that `answer` is right. */
   about: probe,
-  /**
-   * After a wrong guess, the learner reads its `feedback`, which is a whole sentence. Without one, `ifOnly` is the false
-   * assumption behind the choice, as a plain clause that follows “Your guess assumes that”.
-   */
-  choices: list(
-    v.strictObject({ answer: probeValue, ifOnly: optional(prose), feedback: optional(prose) }),
-    CHOICES_MAX,
-  ),
+  /** After a wrong guess, the learner reads its `feedback`, which is a whole sentence. */
+  choices: list(v.strictObject({ answer: probeValue, feedback: optional(prose) }), CHOICES_MAX),
 });

@@ -19,9 +19,7 @@ export function checkTryIt(lesson: Scenario): void {
   const { tryIt } = lesson;
   if (tryIt === undefined) return;
   const { slider } = tryIt;
-  const taken = lessonStepsOf(lesson).find(
-    ({ step }) => readTryPosition(step.label)?.name === 'try',
-  );
+  const taken = lessonStepsOf(lesson).find(({ step }) => readTryPosition(step.label) !== null);
   if (taken !== undefined) throw new InputError('tryIt', t().labelTaken(taken.step.label));
   const count = valueCountOf(slider);
   if (count < 2) throw new InputError('tryIt.slider.to', t().tooFewValues);

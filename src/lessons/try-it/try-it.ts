@@ -1,5 +1,4 @@
 import type { Ms } from '#core/ids';
-import { TRY_NAMES, type TryName } from '#input/try-position';
 import type { Scenario } from '../scenario';
 
 /** Defined in schema/try-it.ts, like its parts below. */
@@ -10,24 +9,6 @@ export type Cause = Slider['varies'];
 export type Unit = Slider['unit'];
 export type Region = TryIt['regions'][number];
 export type Shown = NonNullable<TryIt['shows']>;
-
-/** One of a lesson's Try its, or its texts in a translation; undefined if there is none with that name. */
-export function tryItNamed<Value>(
-  { tryIt, secondTryIt }: { readonly tryIt?: Value; readonly secondTryIt?: Value },
-  name: TryName,
-): Value | undefined {
-  return name === 'try' ? tryIt : secondTryIt;
-}
-
-/** The names of a lesson's Try its. Next leads to the last. */
-export function tryNamesOf(lesson: Scenario): readonly TryName[] {
-  return TRY_NAMES.filter((name) => tryItNamed(lesson, name) !== undefined);
-}
-
-/** A file, and so a user's copy, has only the Try it to which Next leads. */
-export function withOneTryIt({ secondTryIt, ...lesson }: Scenario): Scenario {
-  return secondTryIt === undefined ? lesson : { ...lesson, tryIt: secondTryIt };
-}
 
 /** The longest cluster time for which the commands can run the clock. */
 export function longestDurationOf(commands: TryIt['commands']): Ms {

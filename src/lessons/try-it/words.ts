@@ -1,4 +1,3 @@
-import type { TryName } from '#input/try-position';
 import { number } from '#i18n/format';
 import { chosen } from '#i18n/texts';
 import { byteRate, ended, milliseconds } from '#i18n/words';
@@ -6,7 +5,7 @@ import { MEASURE_UNITS } from './measure-names';
 import type { Measured } from './measures';
 import measureNames from '#texts/measure-names';
 import t from '#texts/try-it-words';
-import { tryItNamed, type TryIt, type Unit } from './try-it';
+import type { TryIt, Unit } from './try-it';
 
 export function valueText(value: number, unit: Unit): string {
   if (unit === 'count') return number(value);
@@ -56,8 +55,8 @@ export function withDefaultTexts(tryIt: TryIt): TryIt {
 }
 
 /** A lesson's Try it in the chosen language. */
-export function localizeTryIt(scenarioId: string, name: TryName, tryIt: TryIt): TryIt {
-  const texts = tryItNamed(chosen().scenarios[scenarioId] ?? {}, name);
+export function localizeTryIt(scenarioId: string, tryIt: TryIt): TryIt {
+  const texts = chosen().scenarios[scenarioId]?.tryIt;
   if (texts === undefined) return tryIt;
   const { slider, switch: words, regions, ...plain } = texts;
   return {

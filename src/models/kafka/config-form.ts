@@ -17,7 +17,6 @@ import { logDirsField, parseLogDirs } from './disks/log-dirs-form';
 import checks from '#texts/config-checks';
 import t from '#texts/kafka-config';
 import replicaCommands from '#texts/replica-commands';
-import { partitionCountOf, replicationFactorOf } from './topics/topic-setup';
 import { parseTopics, topicFields, withTopicSettings } from './topics/topics-form';
 import {
   isKnownVersion,
@@ -54,20 +53,10 @@ export const configForm: ConfigForm<KafkaConfig> = {
     if ('problem' in placed) return placed;
     const parsed = parseTopics(values, { ...common.config, kafka: placed.kafka }, base);
     if ('problem' in parsed) return parsed;
-    const kafka = atRestIfReordered(parseLogDirs(values, parsed.config, base), settingsOf(base));
+    const kafka = parseLogDirs(values, parsed.config, base);
     return { config: { ...parsed.config, kafka } };
   },
 };
-
-/** A changed assignment or metadata delay can make a follower learn of the topic before the leader does. */
-function atRestIfReordered(settings: KafkaSettings, before: KafkaSettings): KafkaSettings {
-  const order = ({ replicas, topics, metadataMs }: KafkaSettings) =>
-    JSON.stringify([
-      topics?.map((topic) => [partitionCountOf(topic), replicationFactorOf(topic)]) ?? replicas,
-      metadataMs,
-    ]);
-  return order(settings) === order(before) ? settings : { ...settings, startAtRest: true };
-}
 
 /** Settings that are one whole number: field, label, hint. */
 const numberFields = () =>
@@ -166,7 +155,7 @@ function settingsFields(
       hint: t().uncleanElectionHint,
     }),
     toggle('autoLeaderRebalance', 'auto.leader.rebalance.enable', {
-      on: config.autoLeaderRebalance ?? false,
+      on: config.autoLeaderRebalance,
       hint: t().autoRebalanceHint,
     }),
     {
@@ -211,13 +200,6 @@ function settingsFields(
       choices: [],
     },
     {
-      ...toggle('orderedConnections', t().orderedConnectionsLabel, {
-        on: config.orderedConnections ?? false,
-        hint: t().orderedConnectionsHint,
-      }),
-      group: t().delaysGroup,
-    },
-    {
       ...toggle('showRoutine', t().backgroundTrafficLabel, {
         on: config.showRoutine,
         hint: t().backgroundTrafficHint,
@@ -256,19 +238,14 @@ function parseSettings(
   const versioned = withVersion(before, typedVersion);
   if ('reason' in versioned) return { problem: versioned };
   const usual = typedVersion === MIXED ? before.behaviour : rulesOf(typedVersion);
-  const rebalanced = before.autoLeaderRebalance ?? false;
-  const autoLeaderRebalance = isOn('autoLeaderRebalance', rebalanced);
-  const wasOrdered = before.orderedConnections ?? false;
-  const orderedConnections = isOn('orderedConnections', wasOrdered);
   const hadSelector = before.rackAwareReplicaSelector ?? false;
   const rackAwareReplicaSelector = isOn('rackAwareReplicaSelector', hadSelector);
   return {
     kafka: {
       ...versioned,
       ...numbers,
-      ...(autoLeaderRebalance === rebalanced ? {} : { autoLeaderRebalance }),
+      autoLeaderRebalance: isOn('autoLeaderRebalance', before.autoLeaderRebalance),
       ...(rackAwareReplicaSelector === hadSelector ? {} : { rackAwareReplicaSelector }),
-      ...(orderedConnections === wasOrdered ? {} : { orderedConnections }),
       metadataMs: delays.numbers,
       replicas: replicas.numbers,
       uncleanLeaderElection: isOn('uncleanLeaderElection', before.uncleanLeaderElection),

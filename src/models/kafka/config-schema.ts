@@ -55,12 +55,12 @@ const behaviour = v.strictObject({
   epochEntryAtElection: v.boolean(),
   /** A removal from the ISR by the controller begins a new leader epoch (before KAFKA-15021). */
   epochBumpOnShrink: v.boolean(),
-  /** A leader does not cap min.insync.replicas at the number of replicas (before 3.7). Off when absent. */
-  uncappedMinIsr: v.exactOptional(v.boolean()),
-  /** A new leader reports its high watermark as the latest offset even if it may be stale (before KIP-207). Off when absent. */
-  staleLatestOffset: v.exactOptional(v.boolean()),
-  /** A fenced broker has no session, so its next incarnation registers at once (before 4.0). Off when absent. */
-  fencingEndsSession: v.exactOptional(v.boolean()),
+  /** A leader does not cap min.insync.replicas at the number of replicas (before 3.7). */
+  uncappedMinIsr: v.boolean(),
+  /** A new leader reports its high watermark as the latest offset even if it may be stale (before KIP-207). */
+  staleLatestOffset: v.boolean(),
+  /** A fenced broker has no session, so its next incarnation registers at once (before 4.0). */
+  fencingEndsSession: v.boolean(),
 });
 
 /** Kafka's settings under Kafka's names, and the model's delays for what Kafka leaves to machine and network. Times are ms. */
@@ -96,25 +96,19 @@ const settings = v.strictObject({
   secondLogDir: v.exactOptional(v.record(v.string(), list(v.string(), PARTITIONS_MAX))),
   /** unclean.leader.election.enable. */
   uncleanLeaderElection: v.boolean(),
-  /** auto.leader.rebalance.enable (OP-3). Off if a complete `kafka` omits it. */
-  autoLeaderRebalance: v.exactOptional(v.boolean()),
+  /** auto.leader.rebalance.enable (OP-3). */
+  autoLeaderRebalance: v.boolean(),
   /** leader.imbalance.check.interval.seconds. That name takes seconds, and this field ms. Five minutes if absent. */
   leaderImbalanceCheckIntervalMs: v.exactOptional(interval),
-  /**
-   * The leader learns of the new topic first, so that no follower is backing off in the first frame. Off if a complete
-   * `kafka` omits it.
-   */
-  startAtRest: v.exactOptional(v.boolean()),
-  /**
-   * No message overtakes a late or lost one on the connection of a producer or consumer (PC-17). Off if a complete
-   * `kafka` omits it.
-   */
-  orderedConnections: v.exactOptional(v.boolean()),
+  /** The leader learns of the new topic first, so that no follower is backing off in the first frame. */
+  startAtRest: v.boolean(),
+  /** No message overtakes a late or lost one on the connection of a producer or consumer (PC-17). */
+  orderedConnections: v.boolean(),
   /**
    * Records below the log start offset are gone, even inside a batch: a follower cannot fetch them (LS-6), and a
-   * simulated producer cannot lose them. Off if a complete `kafka` omits it.
+   * simulated producer cannot lose them.
    */
-  exactLogStart: v.exactOptional(v.boolean()),
+  exactLogStart: v.boolean(),
   /** replica.fetch.wait.max.ms. */
   replicaFetchWaitMaxMs: interval,
   /** replica.fetch.backoff.ms. */

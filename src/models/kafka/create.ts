@@ -7,7 +7,6 @@
 
 import type { KafkaConfig, KafkaSettings } from './config-schema';
 import type { BrokerId } from '#core/ids';
-import { emptyLog } from '#core/log';
 import type { CommandContext } from '#core/model';
 import { because } from '#core/why';
 import { passTime } from './rules/clock';
@@ -15,26 +14,26 @@ import { checkInitialClients, configureConsumer, configureProducer } from './cli
 import { runClients } from './clients/run';
 import { checkConfig } from './config';
 import { settingsOf } from './defaults';
-import { nextRebalance } from './rules/leader-rebalance';
+import { nextRebalanceMs } from './rules/leader-rebalance';
 import { createPartition, publish } from './rules/controller';
-import { freshReplica, NO_BROKER_METERS, NO_CONTROLLER_METERS, NO_IMAGE } from './rules/process';
+import {
+  EMPTY_DISK,
+  freshReplica,
+  NO_BROKER_METERS,
+  NO_CONTROLLER_METERS,
+  NO_IMAGE,
+} from './rules/process';
 import { Sim } from './sim';
-import type { BrokerState, Disk, KafkaState } from './state';
+import type { BrokerState, KafkaState } from './state';
 import { initialTopology } from './zones/topology';
 import { messagesIn } from './in-flight';
 import { partitionOf } from './topics/scope';
 import { layoutOf } from './topics/layout';
+import { UNUSED_QUOTA } from './throttle/state';
 import { healthyStorage } from './disks/state';
 
 /** From the creation of the topics to the first frame: until everybody knows them and waits in a long poll. */
 export const SETTLE_MS = 600;
-
-const EMPTY_DISK: Disk = {
-  log: emptyLog(),
-  epochs: [],
-  producers: [],
-  checkpointedHighWatermark: null,
-};
 
 /** A cluster whose brokers are registered and unfenced; the topics do not exist yet. */
 export function create(config: KafkaConfig): KafkaState {
@@ -57,6 +56,7 @@ export function create(config: KafkaConfig): KafkaState {
     partitions: [],
     brokers: registrations,
     topics: layout.topics.map((topic) => topic.config),
+    logDirs: [],
   };
   return {
     config,
@@ -90,7 +90,7 @@ export function create(config: KafkaConfig): KafkaState {
       })),
       sessionCheckMs: nowMs + Math.max(1, Math.floor(settings.brokerSessionTimeoutMs / 8)),
       uncleanElectionMs: nowMs + 300_000,
-      ...nextRebalance(settings, nowMs),
+      preferredElectionMs: nextRebalanceMs(settings, nowMs),
       meters: NO_CONTROLLER_METERS,
     },
     brokers: ids.map((brokerId, index) => freshBroker(config, settings, { brokerId, index })),
@@ -99,6 +99,7 @@ export function create(config: KafkaConfig): KafkaState {
     ),
     inFlight: [],
     links: [],
+    droppedRequests: [],
     ...initialTopology(settings),
   };
 }
@@ -126,6 +127,7 @@ function freshBroker(
       checkpointMs: phase(highWatermarkCheckpointIntervalMs),
       registerMs: null,
       unfenceMs: null,
+      retentionCheckMs: null,
     },
     recoveryMs: settings.recoveryMs,
     heartbeatSentMs: null,
@@ -133,6 +135,7 @@ function freshBroker(
     cleanShutdown: null,
     previousBrokerEpoch: -1,
     meters: NO_BROKER_METERS,
+    quota: UNUSED_QUOTA,
     ...(settings.logDirs?.[config.brokers.indexOf(brokerId)] === 2 && {
       storage: healthyStorage(2),
     }),
@@ -165,7 +168,7 @@ export function settle(sim: Sim): void {
     createPartition(sim);
   });
   publish(sim);
-  if (sim.state.settings.startAtRest === true) informLeadersFirst(sim);
+  if (sim.state.settings.startAtRest) informLeadersFirst(sim);
   const { producers = [], consumers = [] } = sim.state.config.clients ?? {};
   // The clients connect while the cluster settles, but nothing is sent before the first frame.
   for (const producer of producers) configureProducer(sim, { ...producer, intervalMs: 0 });

@@ -1,41 +1,28 @@
 import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from './config-schema';
 import type { BrokerId } from '#core/ids';
+import { rulesOf } from './versions';
 
 /** Apache Kafka 4.4 as it is. */
-export const KAFKA_4_4: KafkaBehaviour = {
-  truncateByHighWatermark: false,
-  epochInReply: true,
-  fetchEpochCheck: true,
-  maximalIsr: true,
-  brokerEpochCheck: true,
-  eligibilityCheck: true,
-  strictMinIsr: true,
-  eligibleLeaderReplicas: true,
-  lastKnownLeaderAlive: true,
-  staleFetchGuard: true,
-  epochStartCheck: true,
-  uncleanElectionSetting: true,
-  epochEntryAtElection: true,
-  epochBumpOnShrink: false,
-};
+export const KAFKA_4_4 = rulesOf('4.4');
 
 /** How many rules a cluster has as an older version had them; 0 for Kafka 4.4 as it is. */
 export function olderRules(behaviour: KafkaBehaviour): number {
   const names = Object.keys(behaviour) as readonly (keyof KafkaBehaviour)[];
-  return names.filter((name) => (behaviour[name] ?? false) !== (KAFKA_4_4[name] ?? false)).length;
+  return names.filter((name) => behaviour[name] !== KAFKA_4_4[name]).length;
 }
 
 /** Delays of the metadata to each broker: unequal, or late first fetches of a term would never occur (HW-7). */
 const METADATA_MS = [5, 9, 14, 20, 27, 35];
 
-/**
- * Kafka's own defaults, with rounded delays measured on a real 4.4.0 cluster. Scenarios and stored runs without
- * settings depend on these values, so optional fields belong in {@link newRunSettings}.
- */
+/** Kafka's own defaults, with rounded delays measured on a real 4.4.0 cluster. */
 export function kafkaDefaults(brokers: readonly BrokerId[]): KafkaSettings {
   return {
     replicas: brokers,
     uncleanLeaderElection: false,
+    autoLeaderRebalance: true,
+    startAtRest: true,
+    orderedConnections: true,
+    exactLogStart: true,
     replicaFetchWaitMaxMs: 500,
     replicaFetchBackoffMs: 1_000,
     replicaSocketTimeoutMs: 30_000,
@@ -52,17 +39,6 @@ export function kafkaDefaults(brokers: readonly BrokerId[]): KafkaSettings {
     seed: 1,
     showRoutine: false,
     behaviour: KAFKA_4_4,
-  };
-}
-
-/** The settings that a new run starts with. */
-export function newRunSettings(brokers: readonly BrokerId[]): KafkaSettings {
-  return {
-    ...kafkaDefaults(brokers),
-    autoLeaderRebalance: true,
-    startAtRest: true,
-    orderedConnections: true,
-    exactLogStart: true,
   };
 }
 

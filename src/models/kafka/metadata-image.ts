@@ -11,8 +11,8 @@ export interface MetadataImage {
   readonly brokers: readonly BrokerRegistration[];
   /** In the order of the run's layout. Empty before the first metadata. */
   readonly topics: readonly TopicConfig[];
-  /** What brokers with two log directories have reported (SF-3); absent before the first report. */
-  readonly logDirs?: readonly LogDirAssignment[];
+  /** What brokers with two log directories have reported (SF-3). */
+  readonly logDirs: readonly LogDirAssignment[];
   /** Absent until a reassignment is throttled. */
   readonly throttle?: Throttle;
 }
@@ -63,7 +63,7 @@ export function assignedLogDir(
   partition: PartitionIndex,
   broker: BrokerId,
 ): number | undefined {
-  return logDirs?.find((each) => each.partition === partition && each.broker === broker)?.dir;
+  return logDirs.find((each) => each.partition === partition && each.broker === broker)?.dir;
 }
 
 /** SF-5: whether a replica is in a log directory that its broker has reported as offline. */

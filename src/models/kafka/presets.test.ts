@@ -4,7 +4,7 @@ import type { BrokerId } from '#core/ids';
 import { effectiveMinIsrOf } from '#core/view';
 import { configForm } from './config-form';
 import type { KafkaSettings } from './config-schema';
-import { newRunSettings } from './defaults';
+import { kafkaDefaults } from './defaults';
 import { kafkaDefinition } from './definition';
 import { kafkaCluster } from './scenario-config';
 import { clock, link, produce, Run } from './testing/play';
@@ -14,7 +14,7 @@ import { kafka } from './model';
 
 /** A new run of a Kafka version. */
 function newRun(version: Generation, settings: Partial<KafkaSettings> = {}, minIsr = 2): Run {
-  const kafka = { ...newRunSettings([1, 2, 3]), ...settings };
+  const kafka = { ...kafkaDefaults([1, 2, 3]), ...settings };
   return new Run({ minIsr, kafka, behaviour: rulesOf(version) });
 }
 
@@ -38,8 +38,10 @@ describe('OP-3: auto.leader.rebalance.enable', () => {
     expect(run.replica(3).leading).not.toBeNull();
   });
 
-  it('is off when the setting is absent', () => {
-    const run = roll(new Run({ minIsr: 2, kafka: { replicas: [3, 1, 2] } })).then(clock(330_000));
+  it('can be switched off', () => {
+    const run = roll(
+      new Run({ minIsr: 2, kafka: { replicas: [3, 1, 2], autoLeaderRebalance: false } }),
+    ).then(clock(330_000));
     expect(run.registered).toMatchObject({ leader: 1, leaderEpoch: 1 });
     expect(view(run.state).timers.map(({ name }) => name)).not.toContain('preferredElection');
   });
@@ -153,7 +155,9 @@ describe('the first frame of a new run', () => {
     }
   });
 
-  it('has a follower that is backing off when startAtRest is absent', () => {
-    expect(new Run({ kafka: { replicas: [2, 1, 3] } }).replica(2).leading?.parked).toHaveLength(1);
+  it('has a follower that is backing off without startAtRest', () => {
+    expect(
+      new Run({ kafka: { replicas: [2, 1, 3], startAtRest: false } }).replica(2).leading?.parked,
+    ).toHaveLength(1);
   });
 });

@@ -151,8 +151,8 @@ export interface FetchRequest {
   readonly fetchOffset: Offset;
   readonly leaderEpoch: LeaderEpoch;
   readonly lastFetchedEpoch: LeaderEpoch | null;
-  /** The follower's own; absent for 0. */
-  readonly logStartOffset?: Offset | undefined;
+  /** The follower's own. */
+  readonly logStartOffset: Offset;
 }
 
 /** The answer (FF-15). Batches continue the fetch offset. */

@@ -346,7 +346,7 @@ export class Sim {
 
   private noteLoss(message: Message): void {
     this.tell(message, 'lost');
-    const { clients, droppedRequests = [] } = this.#state;
+    const { clients, droppedRequests } = this.#state;
     const { content } = message;
     if (content.kind === 'Produce' && content.acks === '0' && content.client === undefined)
       this.update({ droppedRequests: [...droppedRequests, content.request] });

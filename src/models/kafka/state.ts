@@ -38,7 +38,7 @@ export interface KafkaState {
   /** Absent unless the configuration has zones or voters. */
   readonly topology?: Topology | undefined;
   /** The hand-made produce requests with acks=0 that never reached a broker. No rule reads them. */
-  readonly droppedRequests?: readonly CommandNumber[] | undefined;
+  readonly droppedRequests: readonly CommandNumber[];
 }
 
 /** The controller: what it registered, and what only it remembers of the brokers' sessions. */
@@ -55,8 +55,8 @@ export interface ControllerState {
   readonly sessions: readonly Session[];
   readonly sessionCheckMs: Ms;
   readonly uncleanElectionMs: Ms;
-  /** The next periodic preferred election; absent without auto.leader.rebalance.enable. */
-  readonly preferredElectionMs?: Ms;
+  /** The next periodic preferred election; null without auto.leader.rebalance.enable. */
+  readonly preferredElectionMs: Ms | null;
   readonly meters: ControllerMeters;
 }
 
@@ -92,8 +92,7 @@ export interface BrokerState {
   readonly meters: BrokerMeters;
   /** Absent if it has one log directory, which never had a fault. */
   readonly storage?: Storage | undefined;
-  /** Absent until its process handles a throttled partition. */
-  readonly quota?: Quota | undefined;
+  readonly quota: Quota;
 }
 
 /** What survives the process, of one replica. */
@@ -108,10 +107,10 @@ export interface Disk {
   /** When a record was last appended, which decides whether the segment has expired (LS-7). */
   readonly lastAppendMs?: Ms | undefined;
   /**
-   * The records below it are known to be flushed; absent means 0. No rule reads it. A restart does not raise it, just as
+   * The records below it are known to be flushed. No rule reads it. A restart does not raise it, just as
    * LogLoader.recoverLog does not advance the recovery point after a crash.
    */
-  readonly flushedOffset?: Offset | undefined;
+  readonly flushedOffset: Offset;
   /** Only on a broker with two log directories: the one that holds it (SF-3). */
   readonly logDir?: number | undefined;
 }
@@ -173,7 +172,7 @@ export interface Leading {
   readonly remotes: readonly Remote[];
   readonly waiters: WaitingRequests<Waiter>;
   readonly parked: readonly ParkedFetch[];
-  readonly deletions?: WaitingRequests<Deletion> | undefined;
+  readonly deletions: WaitingRequests<Deletion>;
 }
 
 /** A DeleteRecords request that waits for the followers (LS-3). */
@@ -203,8 +202,8 @@ export interface Remote {
   readonly brokerEpoch: number | null;
   /** Leader epoch of its last fetch, or null; moved on with the leader's where that stays (BL-2). */
   readonly leaderEpoch: LeaderEpoch | null;
-  /** The log start offset in its last fetch; absent for 0. */
-  readonly logStartOffset?: Offset | undefined;
+  /** The log start offset in its last fetch. */
+  readonly logStartOffset: Offset;
 }
 
 /** An acks=all produce in the purgatory (DP). */
@@ -248,7 +247,7 @@ export interface Fetcher {
   readonly backoffMs: Ms | null;
   readonly failed: boolean;
   /** It failed in the fetcher (SF-10), which then ignores the response to a request in flight, too. */
-  readonly isDropped?: true | undefined;
+  readonly isDropped: boolean;
   /** High watermark of the last good reply less the own LEO then, at least 0; null: none yet (FF-13). */
   readonly lag: Offset | null;
   /** Whether a fetch carries the last fetched epoch: always, but once a term before KIP-279, never before KIP-101. */
@@ -276,8 +275,8 @@ export interface BrokerTimers {
   readonly checkpointMs: Ms | null;
   readonly registerMs: Ms | null;
   readonly unfenceMs: Ms | null;
-  /** Absent until the broker learns that a topic sets retention.ms. */
-  readonly retentionCheckMs?: Ms;
+  /** It starts when the broker learns that a topic sets retention.ms. */
+  readonly retentionCheckMs: Ms | null;
 }
 
 /** The broker with this id; throws for an id that the cluster does not have, which is our bug. */

@@ -37,8 +37,8 @@ const CHANGES: readonly [Rule, string, string, boolean][] = [
 ];
 
 test.each(CHANGES)('%s changes between %s and %s', (rule, last, first, value) => {
-  expect(rulesOf(last)[rule] ?? false).toBe(!value);
-  expect(rulesOf(first)[rule] ?? false).toBe(value);
+  expect(rulesOf(last)[rule]).toBe(!value);
+  expect(rulesOf(first)[rule]).toBe(value);
 });
 
 test('the newest version has the default rules, and a version without a patch is its last release', () => {

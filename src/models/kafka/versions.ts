@@ -51,13 +51,6 @@ const HISTORY: Readonly<Record<Rule, RuleHistory>> = {
 
 const RULES = Object.keys(HISTORY) as Rule[];
 
-/** These switches are left out while they are off, so that a configuration of Kafka 4.4 has none of them. */
-const OPTIONAL_RULES: readonly Rule[] = [
-  'uncappedMinIsr',
-  'staleLatestOffset',
-  'fencingEndsSession',
-];
-
 const minors = (major: number, last: number) =>
   Array.from({ length: last + 1 }, (_, minor) => `${major}.${minor}`);
 
@@ -99,8 +92,7 @@ export function rulesOf(version: string, mode: MetadataMode = 'usual'): KafkaBeh
     if ('until' in history) return !isAtLeast(version, history.until);
     return isAtLeast(version, history.since) && version !== history.except;
   };
-  const stated = RULES.filter((rule) => isOn(rule) || !OPTIONAL_RULES.includes(rule));
-  return Object.fromEntries(stated.map((rule) => [rule, isOn(rule)])) as KafkaBehaviour;
+  return Object.fromEntries(RULES.map((rule) => [rule, isOn(rule)])) as KafkaBehaviour;
 }
 
 /** The release in which a rule changed. */
@@ -162,7 +154,7 @@ export function rulesChangedFrom(version: string, behaviour: KafkaBehaviour): re
   const modes = isAtLeast(version, '4.0') ? MODES.slice(0, 1) : MODES;
   return modes
     .map((mode) => rulesOf(version, mode))
-    .map((rules) => RULES.filter((rule) => (rules[rule] ?? false) !== (behaviour[rule] ?? false)))
+    .map((rules) => RULES.filter((rule) => rules[rule] !== behaviour[rule]))
     .reduce((fewest, changed) => (changed.length < fewest.length ? changed : fewest));
 }
 
@@ -187,7 +179,7 @@ export function versionOf({ version, behaviour }: Versioned): RunVersion {
     return { version, changedRules: changed.length };
   }
   const generation = generationOf(behaviour);
-  // A stored run that names no version does not have this switch either.
+  // A run that names no version need not have this switch.
   if (rulesChangedFrom(generation, behaviour).every((rule) => rule === 'fencingEndsSession'))
     return { version: generation, changedRules: 0 };
   return {

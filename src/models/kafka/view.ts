@@ -348,7 +348,7 @@ export function partitionView(registration: Registration, state: KafkaState): Pa
     highWatermark: replica?.highWatermark ?? 0,
   };
   const { image } = state.controller;
-  if (image.logDirs === undefined) return view;
+  if (image.logDirs.length === 0) return view;
   const inOfflineLogDir = view.replicas.filter((id) => isInOfflineLogDir(image, state.scope, id));
   return inOfflineLogDir.length === 0 ? view : { ...view, inOfflineLogDir };
 }
@@ -395,7 +395,7 @@ export function outline(state: KafkaState): Draft<ClusterView> {
   const leader = replicasOf(state).find(({ brokerId }) => brokerId === registration.leader);
   const remotes = leader?.leading?.remotes;
   const { behaviour } = state.settings;
-  const counts = { maximal: behaviour.maximalIsr, uncapped: behaviour.uncappedMinIsr === true };
+  const counts = { maximal: behaviour.maximalIsr, uncapped: behaviour.uncappedMinIsr };
   let waiters: readonly WaiterView[] = NONE;
   let unlistedWaiters = 0;
   for (const replica of replicasOf(state)) {
@@ -426,9 +426,9 @@ export function outline(state: KafkaState): Draft<ClusterView> {
     producers: NONE,
     controller: controllerView(state),
     links: state.links,
+    droppedRequests: state.droppedRequests,
   };
   if (state.topology !== undefined) Object.assign(cluster, topologyView(state));
-  if (state.droppedRequests !== undefined) cluster.droppedRequests = state.droppedRequests;
   if (unlistedWaiters > 0) cluster.unlisted = { waiters: unlistedWaiters, messages: 0 };
   if (state.clients !== undefined) cluster.clients = clientsOutline(state.clients, state);
   return cluster;

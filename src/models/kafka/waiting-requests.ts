@@ -1,6 +1,5 @@
 import type { Ms, Offset, CommandNumber } from '#core/ids';
 import {
-  EMPTY_LIST,
   itemsWhere,
   replaceWhere,
   withItem,
@@ -66,8 +65,8 @@ export function takeWaiting<Request extends Waiting>(
 }
 
 export function withWaiting<Request extends Waiting>(
-  requests: WaitingRequests<Request> | undefined,
+  requests: WaitingRequests<Request>,
   request: Request,
 ): WaitingRequests<Request> {
-  return withItem<Request, Bounds>(requests ?? EMPTY_LIST, request, BOUNDS);
+  return withItem<Request, Bounds>(requests, request, BOUNDS);
 }

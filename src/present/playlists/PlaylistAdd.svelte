@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { isTryName, TRY_LABEL } from '#input/try-position';
   import t from '#texts/playlist';
   import type { PlaylistItem } from '#lessons/playlist';
   import type { Catalogue, ScenarioSummary } from '#worker/protocol/index';
@@ -25,13 +24,7 @@
   const scenarioId = $derived(chosen ?? start ?? first);
   const scenario = $derived(scenarioOf(catalogue, scenarioId));
   let picked = $state.raw<ReadonlySet<string>>(new Set());
-  /** A Try it that another has replaced is only for the talks that have it already. */
-  const offered = $derived(
-    (scenario?.steps ?? []).filter(
-      ({ label }, at, steps) => label !== TRY_LABEL || !isTryName(steps[at + 1]?.label),
-    ),
-  );
-  const all = $derived(offered.map(({ label }) => label));
+  const all = $derived(scenario?.steps.map(({ label }) => label) ?? []);
 
   function add(from: ScenarioSummary, steps: readonly string[]): void {
     onadd(
@@ -69,7 +62,7 @@
   </div>
   {#if scenario !== null}
     <div class="steps inline">
-      {#each offered as { label, name, isAsked } (label)}
+      {#each scenario.steps as { label, name, isAsked } (label)}
         <label class="option">
           <input
             type="checkbox"

@@ -1,12 +1,9 @@
 import { InputError } from '#core/model';
-import { leadingFormat } from '#files/json';
 import { textOfCode } from '#files/link-code';
 import { readAs } from '#files/read-file';
-import { CARRYING_FORMATS } from '#files/write-playlist';
 import type { Session } from '#app/run/session.svelte.ts';
 import { RejectedRequest } from '#app/run/simulator';
 import { adoptPlaylist } from './carried-lessons';
-import { readPlaylist } from './playlist-file';
 import type { SavedPlaylist } from './store.svelte';
 
 /** The playlist of a link, or why it cannot be read. With `keep`, the lessons that it carries are added to Learn. */
@@ -17,9 +14,11 @@ export async function linkedPlaylist(
 ): Promise<Pick<SavedPlaylist, 'playlist' | 'problem'>> {
   try {
     const text = await textOfCode(code);
-    const playlist = CARRYING_FORMATS.includes(leadingFormat(text) ?? '')
-      ? await adoptPlaylist(session, readAs('playlist', { text, name: null }), options)
-      : readPlaylist(text);
+    const playlist = await adoptPlaylist(
+      session,
+      readAs('playlist', { text, name: null }),
+      options,
+    );
     return { playlist, problem: null };
   } catch (error) {
     if (error instanceof InputError) return { playlist: null, problem: error };

@@ -65,11 +65,9 @@ describe('slides', () => {
   const withSlide = (fields: object): string =>
     changed((value) => (value['items'] = [{ ...slide, ...fields }]));
 
-  test('need version 3, which no other playlist gets', () => {
+  test('are read back, from storage and from a file', () => {
     const talk = { ...playlist, items: [slide, ...playlist.items] };
     const text = writePlaylist(talk);
-    expect(text).toContain('"isrscope-playlist/3"');
-    expect(writePlaylist(playlist)).toContain('"isrscope-playlist/1"');
     expect(readPlaylist(text)).toEqual(talk);
     expect(readAs('playlist', { text, name: null })).toEqual({ ...talk, lessons: [] });
   });

@@ -2,19 +2,15 @@ import * as v from 'valibot';
 import { PLAYLIST_BYTES_MAX, TITLE_LENGTH_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { playlistItems } from '#files/playlist-schema';
-import {
-  FORMAT,
-  FORMAT_WITH_DECISIONS,
-  FORMAT_WITH_PICTURES,
-  FORMAT_WITH_SLIDES,
-} from '#files/write-playlist';
 import t from '#texts/checks';
 import { text } from '#input/schemas';
 import { validate, parseJson } from '#input/validate';
 import type { Playlist } from '#lessons/playlist';
+import { upgradeTalkItems } from '#migrations/talk';
+import { newestFormat, versionsOf } from '#migrations/versions';
 
 const KIND = /^isrscope-playlist\//;
-const FORMATS = [FORMAT, FORMAT_WITH_SLIDES, FORMAT_WITH_PICTURES, FORMAT_WITH_DECISIONS];
+const FORMATS = versionsOf('playlist').map((version) => `isrscope-playlist/${version}`);
 
 const playlistFile = v.strictObject({
   format: v.picklist(FORMATS),
@@ -22,7 +18,7 @@ const playlistFile = v.strictObject({
   items: playlistItems,
 });
 
-/** Reads a playlist that this page wrote, from storage or a link. Throws InputError naming the field (`items[3].beat`) and the reason. */
+/** Reads a playlist that this page wrote, from storage. Throws InputError naming the field (`items[3].beat`) and the reason. */
 export function readPlaylist(text: string): Playlist {
   if (text.length > PLAYLIST_BYTES_MAX) {
     throw new InputError('file', t().largerThan(PLAYLIST_BYTES_MAX));
@@ -31,8 +27,12 @@ export function readPlaylist(text: string): Playlist {
   const format =
     typeof value === 'object' && value !== null && 'format' in value ? value.format : null;
   if (typeof format === 'string' && !FORMATS.includes(format) && KIND.test(format)) {
-    throw new InputError('format', t().newerPlaylist(format.slice(0, 40), FORMAT_WITH_DECISIONS));
+    throw new InputError(
+      'format',
+      t().newerPlaylist(format.slice(0, 40), newestFormat('playlist')),
+    );
   }
-  const { title, items } = validate(playlistFile, value, '');
-  return { title, items };
+  const file = validate(playlistFile, value, '');
+  const version = Number(file.format.replace(KIND, ''));
+  return { title: file.title, items: upgradeTalkItems(file.items, version) };
 }

@@ -78,7 +78,6 @@ test('a decision cannot be presented until each of its choices has a step', asyn
   );
   const whole = { title: '', items: [slide, step, step] };
   expect(playlistProblem(catalogue, whole)).toBeNull();
-  expect(writePlaylist(whole)).toContain('isrscope-playlist/6');
 });
 
 test('no talk leaves the commit lesson before the producer has its acknowledgement', () => {

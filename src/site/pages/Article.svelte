@@ -7,7 +7,9 @@
   import { COURSE } from '#content/course/order';
   import { foreign } from '#i18n/format';
   import { firstSentence } from '#i18n/words';
-  import { stepSection, trySection } from '#input/article-link';
+  import { stepSection, TRY_SECTION } from '#input/article-link';
+  import { TRY_LABEL } from '#input/try-position';
+  import { formerTrySections } from '#migrations/renamed';
   import type { LearnEntry } from '#worker/protocol/learn';
   import { articleOfEntry, contents, playerAt, type Translations } from '../links';
   import t from '#texts/site';
@@ -60,7 +62,7 @@
             ? { id: stepSection(label), name: t().question }
             : { id: stepSection(label), name },
         )),
-    ...(tryIt === null ? [] : [{ id: trySection(tryIt.info.name), name: lessonEnding().tryIt }]),
+    ...(tryIt === null ? [] : [{ id: TRY_SECTION, name: lessonEnding().tryIt }]),
     ...(rationale === undefined ? [] : [{ id: 'rationale', name: rationale.title }]),
     ...(run.conclusion === null ? [] : [{ id: 'takeaway', name: t().takeaway }]),
   ]);
@@ -122,11 +124,10 @@
   {/each}
   {@render commentsBefore(null)}
   {#if tryIt !== null}
-    <!-- The anchor of a replaced Try it leads to its successor. -->
-    {#each run.tryNames.slice(0, -1) as name (name)}<span id={trySection(name)}></span>{/each}
-    <section id={trySection(tryIt.info.name)}>
+    {#each formerTrySections(entry.id) as id (id)}<span {id}></span>{/each}
+    <section id={TRY_SECTION}>
       <h2>{t().tryTitle(tryIt.info.question)}</h2>
-      <StillTry {tryIt} href={root + playerAt(entry, tryIt.info.name)} />
+      <StillTry {tryIt} href={root + playerAt(entry, TRY_LABEL)} />
       <p class="after rule" {lang}>{withUnitsJoined(tryIt.explanation)}</p>
     </section>
   {/if}

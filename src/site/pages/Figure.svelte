@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { TryName } from '#input/try-position';
   import type { Snippet } from 'svelte';
   import { SLIDER_MAX } from '#app/run/step-slider';
   import common from '#texts/common';
@@ -12,13 +11,13 @@
     readonly href: string;
     /** The frame from which it plays. */
     readonly from?: number | null;
-    readonly tryName?: TryName;
+    readonly isTryIt?: boolean;
     readonly children: Snippet;
   }
-  const { name, href, from = null, tryName, children }: Props = $props();
+  const { name, href, from = null, isTryIt = false, children }: Props = $props();
 </script>
 
-<figure data-from={from} data-try={tryName}>
+<figure data-from={from} data-try={isTryIt ? '' : undefined}>
   <div class="picture">
     <div class="still">{@render children()}</div>
     <div data-live></div>

@@ -18,7 +18,7 @@
   );
 </script>
 
-<Figure name={info.question} {href} tryName={info.name}>
+<Figure name={info.question} {href} isTryIt>
   <TryLayout {run} {moment} headline={info.result.headline}>
     <div class="chart">
       <p>{info.outcome.label}</p>

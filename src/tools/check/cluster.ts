@@ -37,7 +37,6 @@ export function configOf(settings: CheckSettings): KafkaConfig {
     kafka: {
       ...kafkaDefaults(brokers),
       ...roundRobinPlacement(brokers, settings.zones, settings.controllers),
-      startAtRest: true,
       uncleanLeaderElection: settings.unclean,
       ...version,
       behaviour: { ...behaviour, eligibleLeaderReplicas: hasElr(settings) },

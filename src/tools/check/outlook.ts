@@ -25,8 +25,8 @@ import { partitionOf, topicConfigOf } from '#models/kafka/topics/scope';
 /**
  * Whether every further acknowledgement comes from the final leader: the broker that leads when the run ends.
  *
- * 1. The controller replaces an active leader only if it is fenced, shuts down or registers again. The check's
- *    clusters have no preferred elections.
+ * 1. The controller replaces an active leader only if it is fenced, shuts down or registers again. The search
+ *    does not look for what the periodic preferred election could change, which is first due after five minutes.
  * 2. Without another fault, none of that happens to a live broker that keeps its session. So the current leader is
  *    final if it is alive, and otherwise the next live broker to be elected is.
  * 3. No broker leads in an older epoch or is about to, and no former leader's acknowledgement is in flight.

@@ -93,7 +93,7 @@ export function withChange(settings: CheckSettings, change: Partial<CheckSetting
 
 /** Before 3.7 (KAFKA-15583), min.insync.replicas is not capped at the number of replicas. */
 export function rejectsEveryWrite({ acks, minIsr, replicas, kafka }: CheckSettings): boolean {
-  return acks === 'all' && minIsr > replicas && rulesOf(kafka).uncappedMinIsr === true;
+  return acks === 'all' && minIsr > replicas && rulesOf(kafka).uncappedMinIsr;
 }
 
 /** Such a quorum elects no leader while one node is away, unlike that of a larger cluster with the same topic. */

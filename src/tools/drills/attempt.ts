@@ -1,5 +1,7 @@
 /** What someone did in a drill. Everything else is replayed from it. */
 import * as v from 'valibot';
+import { whole } from '#input/schemas';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 import { FAULT_NAMES } from './drill';
 import { BROKERS } from './variant';
 
@@ -33,13 +35,8 @@ export const inputsSchema = v.pipe(
   v.readonly(),
 );
 
-/**
- * The terminal of a new attempt. Version 2 added topic patterns, `--all`, changes of a throttle with kafka-configs.sh,
- * and its removal by any `--cancel`. An attempt keeps its version, because a line that did nothing must not act in a replay.
- */
-export const TERMINAL_VERSION = 2;
-
-export const terminalSchema = v.optional(v.literal(TERMINAL_VERSION));
+/** The version of a drill or a lesson in which work is done and replayed. */
+export const versionSchema = whole(1, CONTENT_VERSION);
 
 export interface Attempt {
   readonly drill: string;
@@ -47,6 +44,5 @@ export interface Attempt {
   readonly variant: string;
   /** The lines that were typed into the terminal, or that a button typed. */
   readonly inputs: readonly string[];
-  /** Absent for version 1. */
-  readonly terminal?: typeof TERMINAL_VERSION | undefined;
+  readonly version: number;
 }

@@ -91,7 +91,10 @@ it.each(['2.7', '4.4'] as const)(
 
 it('a rejected AlterPartition request is logged by the controller and by the leader', () => {
   const texts = scenarios
-    .filter(({ id }) => id === 'granted-too-late' || id === 'stale-alter-partition')
+    .filter(
+      ({ id }) =>
+        id === 'alter-partition-with-stale-broker-epoch' || id === 'stale-alter-partition',
+    )
     .flatMap(
       ({ config, steps }) =>
         runLog(

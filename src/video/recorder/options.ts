@@ -19,7 +19,7 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
                     The program runs without a shell and with PYTHONUTF8=1, has 2 minutes for each caption, and
                     gets spoken forms such as "I S R" and "acks equals all". A step's movement is fitted to its
                     speech. An MP4 has AAC if the browser can encode it, or Opus
-  --audio DIR       takes your own recordings, under the names that --script prints or their numbers alone:
+  --audio DIR       takes your own recordings, under the names that --script prints:
                     WAV, FLAC, MP3, AAC, M4A (not lossless) or Ogg, each up to 50 MB and 5 minutes.
                     Silence at both ends is trimmed
   --script          records nothing: prints each recording's file name and text; with --voice, its spoken form

@@ -59,7 +59,9 @@ export async function recordScenarios(
     const videos = [];
     for (const subject of options.script || options.hasSound ? subjects : []) {
       const { id, shots } = await openSubject(job, subject);
-      videos.push({ id, lines: linesOf(shots) });
+      const namedAt =
+        typeof subject !== 'string' && 'tryAt' in subject ? subject.namedAt : undefined;
+      videos.push({ id, lines: linesOf(shots), namedAt });
     }
     if (options.script) {
       console.log(scriptText(videos, options.voice !== undefined));

@@ -2,7 +2,7 @@
 import { symptomOf } from '#content/course/guides';
 import type { FrameIndex } from '#core/ids';
 import { firstSentence } from '#i18n/words';
-import { tryLabel } from '#input/try-position';
+import { TRY_LABEL, tryLabel } from '#input/try-position';
 import { choiceOf, isSlide, type Playlist, type PlaylistSlide } from '#lessons/playlist';
 import type { RunInfo, StepInfo, TryChart } from '#worker/protocol/index';
 import type { Session } from '#app/run/session.svelte.ts';
@@ -86,9 +86,8 @@ export async function pressesOfRun(shown: RunInfo, planner: Planner): Promise<Pr
   if (run.isOwn) return presses;
   if (run.conclusion !== null)
     presses.push(slide('summary', present().takeaway, run.conclusion.takeaway));
-  const name = shown.tryIt?.name ?? run.tryNames.at(-1);
-  if (name === undefined) return presses;
-  const tryIt = await planner.open({ scenarioId, beat: name });
+  if (!run.hasTryIt) return presses;
+  const tryIt = await planner.open({ scenarioId, beat: TRY_LABEL });
   return [...presses, ...(await tryItPresses(tryIt, '', planner))];
 }
 

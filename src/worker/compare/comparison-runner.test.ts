@@ -211,7 +211,10 @@ describe('any run', () => {
     ['#/compare/slow-follower~generation=9', '“9” is not a value of'],
     ['#/compare/slow-follower~minInsyncReplicas=two', 'min.insync.replicas cannot have this value'],
     ['#/compare/slow-follower~minInsyncReplicas=0', 'min.insync.replicas cannot have this value'],
-    ['#/compare/slow-follower~captured-set', 'A MiniKafka run cannot be aligned with a Kafka run.'],
+    [
+      '#/compare/slow-follower~isr-captured-at-append',
+      'A MiniKafka run cannot be aligned with a Kafka run.',
+    ],
   ])('explains why %s cannot be opened', async (hash, reason) => {
     const failure = await tab.fail({ type: 'openComparison', source: sourceOfHash(hash) });
     expect(failure).toMatchObject({ kind: 'input', field: 'comparison' });

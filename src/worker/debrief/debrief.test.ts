@@ -8,7 +8,7 @@ import { defined } from '#core/testing/defined';
 import { experimentCommands } from '../runs/experiments';
 import type { TrackHandle } from '#engine/track-handle';
 import { MINIKAFKA_FAULTS } from '#models/index';
-import { newRunSettings } from '#models/kafka/defaults';
+import { kafkaDefaults } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { openTrack } from '#models/load';
 import { sampled } from '#testing/sweep';
@@ -256,7 +256,7 @@ describe('a wait', () => {
 
   test('of a consumer that reads from a follower is an outcome', async () => {
     const kafka = {
-      ...newRunSettings([1, 2, 3]),
+      ...kafkaDefaults([1, 2, 3]),
       zones: ['a', 'b', 'c'],
       rackAwareReplicaSelector: true,
     };

@@ -1,5 +1,5 @@
 /** Describes what became of an outcome's first record, whether a simulated producer or a hand-made request wrote it. */
-import type { EventType, SimulationEvent } from '#core/event';
+import type { SimulationEvent } from '#core/event';
 import type { RecordHarm } from '#core/harms';
 import type { Frame } from '#engine/frame';
 import { frameAt } from '#engine/frame-at-time';
@@ -14,8 +14,6 @@ import type { TrackHandle } from '#engine/track-handle';
 import { brokersNamed, quoted } from '#i18n/words';
 import t from '#texts/debrief-steps';
 import { captionOf, headlineOf, type Step } from './step';
-
-const ENDS_ATTEMPT: readonly EventType[] = ['RecordAcknowledged', 'RecordRetried', 'RecordFailed'];
 
 export function recordSteps(track: TrackHandle, harm: RecordHarm): readonly Step[] {
   const frames = framesOfRecord(track, harm);
@@ -42,33 +40,10 @@ export function recordSteps(track: TrackHandle, harm: RecordHarm): readonly Step
     case 'reordered':
       return [
         ...(appends.length > 1 ? said(appends[0]) : []),
-        ...overtakingOf(track, harm),
         ...said(errors[0], captionOf),
         ...said(appends.at(-1), (_, { event }) => secondAppend(event, harm.kind, value)),
       ];
   }
-}
-
-/**
- * The step in which a later record of an idempotent producer overtakes the harmed record on the same connection, if any. TCP
- * prevents that, so it happens only in a run without `orderedConnections`.
- */
-export function overtakingOf(track: TrackHandle, harm: RecordHarm): readonly Step[] {
-  const frames = framesOfRecord(track, harm);
-  if (!batchIn(frames)?.producer) return [];
-  for (const [at, { event: sent, index }] of frames.entries()) {
-    if (sent.type !== 'RecordSent') continue;
-    const end = frames.slice(at).find(({ event }) => ENDS_ATTEMPT.includes(event.type));
-    for (let frame = index; frame < (end?.index ?? index); frame += 1) {
-      if (track.rows.kinds[frame] !== 'RecordAcknowledged') continue;
-      const { event } = track.frame(frame);
-      if (event.type !== 'RecordAcknowledged' || event.record <= sent.record) continue;
-      if (event.client !== sent.client || event.broker !== sent.broker) continue;
-      const text = t().overtakes(quoted([event.value]), quoted([sent.value]));
-      return [{ frame, role: 'record', text }];
-    }
-  }
-  return [];
 }
 
 /** The step that says with which acks a record was acknowledged, and which brokers had it. With acks=1, its frame is the append. */

@@ -80,13 +80,10 @@ export class RemedySearch {
   }
 
   /** Replays the run under a setting; null if that is not possible. */
-  private *replayUnder({ changes, isRealKafka }: Setting): Work<Replay | null> {
+  private *replayUnder({ changes }: Setting): Work<Replay | null> {
     const { model, run } = this;
     try {
-      // Ordering a connection changes nothing until a message is late or lost, so a command can still name that message by its id.
-      const varied = vary(run, [{ kind: 'settings', changes }], {
-        checksMessages: isRealKafka === true,
-      });
+      const varied = vary(run, [{ kind: 'settings', changes }]);
       const { track, rest } = startVaried(model, run, varied);
       yield* play(track, rest);
       // A producer whose settings conflict never starts, and that is no remedy.
@@ -116,8 +113,6 @@ function trialOf(
 ): Trial | null {
   const counterparts = counterpartsAmong(outcomes, outcome);
   const ms = lengthOf(counterparts);
-  if (setting.isRealKafka && ms === null)
-    return { setting, ms, left: undefined, costsWrites: false, duplicates: false };
   const isWait = !outcome.harms.some(isOfRecords);
   const isOver = !counterparts.some(({ isOpen }) => isOpen);
   const helps =
@@ -149,8 +144,7 @@ function hasMoreDowntime(track: TrackHandle, original: TrackHandle): boolean {
 
 export function remedyOf(run: TrackHandle, outcome: Outcome, trial: Trial): Remedy {
   const { setting, ms, left, costsWrites, duplicates } = trial;
-  const { label, changes, price, isRealKafka } = setting;
-  if (isRealKafka) return { label, changes, effect: t().notInKafka, price: price(), isRealKafka };
+  const { label, changes, price } = setting;
   const effect =
     ms !== null
       ? t().shortens(label, roundedDuration(ms), roundedDuration(outcome.ms))

@@ -1,5 +1,4 @@
 /** The settings that can matter to an outcome, each with what it costs. */
-import { isOfRecords } from '#core/harms';
 import { logDirOf } from '#core/log-dir-view';
 import { brokerOf, type ClusterView } from '#core/view';
 import { frameAt } from '#engine/frame-at-time';
@@ -8,7 +7,6 @@ import { roundedDuration } from '#i18n/words';
 import t from '#texts/debrief-remedies';
 import type { SettingChanges } from '../protocol';
 import type { Outcome } from './outcomes';
-import { overtakingOf } from './record-steps';
 
 /** The default of replica.lag.time.max.ms before Kafka 2.5. */
 const SHORT_LAG_TIME_MS = 10_000;
@@ -20,8 +18,6 @@ export interface Setting {
   readonly changes: SettingChanges;
   /** Whether the new value weakens a guarantee. */
   readonly isLessSafe: boolean;
-  /** Set if this is no setting of Kafka, but a switch that makes the model behave as real Kafka does. */
-  readonly isRealKafka?: true;
   /** Returns a sentence on what the setting costs in general, in the language that is chosen at the time of the call. */
   readonly price: () => string;
 }
@@ -29,7 +25,7 @@ export interface Setting {
 /** The settings that might avoid an outcome, the most common remedy first. `track` shows the outcome's partition. */
 export function settingsToTry(
   track: TrackHandle,
-  { kind, fromMs, toMs, harms }: Outcome,
+  { kind, fromMs, toMs }: Outcome,
 ): readonly Setting[] {
   const { view } = track.frame(frameAt(track, (fromMs + toMs) / 2)).after;
   if (kind === 'paused' || kind === 'stuck' || kind === 'failed') {
@@ -49,7 +45,7 @@ export function settingsToTry(
     ];
   }
   // For a duplicate or a wrong order, any other setting could only help by luck.
-  if (kind !== 'lost') return [...orderedConnections(track, harms), ...idempotence(view)];
+  if (kind !== 'lost') return idempotence(view);
   return [...acksAll(track, view), ...uncleanElection(track, false), ...minIsrs(view, true)];
 }
 
@@ -61,13 +57,6 @@ function setting(
   isLessSafe = false,
 ): Setting {
   return { label: `${name}=${value}`, changes: { [field]: String(value) }, isLessSafe, price };
-}
-
-function orderedConnections(track: TrackHandle, [first]: Outcome['harms']): readonly Setting[] {
-  if (first === undefined || !isOfRecords(first) || overtakingOf(track, first).length === 0)
-    return [];
-  const names = ['orderedConnections', 'kafka.orderedConnections'] as const;
-  return [{ ...setting(names, true, () => t().orderedPrice), isRealKafka: true }];
 }
 
 /** Tries acks=all if any write uses less. The reverse is no remedy: acks=1 ends the producer's wait, but consumers wait instead. */

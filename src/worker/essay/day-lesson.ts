@@ -5,6 +5,7 @@ import { DAY_LABELS, type FIGURE_LESSONS } from '#content/essay/figure-lessons';
 import { SHOWN_IN_WORKBENCH, talkRequest, type Shown } from '#content/essay/figures';
 import designs from '#texts/designs';
 import type { NamedSubject } from '#core/subject';
+import { IMPORTANCE } from '#engine/importance';
 import { paragraph } from '#i18n/words';
 import { stepAt, splitAt, withStep } from '#lessons/edit';
 import { breaksOf } from '#lessons/problems';
@@ -12,8 +13,8 @@ import type { Scenario } from '#lessons/scenario';
 import { lessonFromRun } from '../lessons/from-run';
 import { replayLesson } from '../lessons/replay-lesson';
 import { cutAt, replayOf } from '../lessons/review';
+import { wordsFor } from '../runs/chosen-steps';
 import t from '#texts/design-talk';
-import { daySteps } from './day-steps';
 import { highlightsOf } from './figure-frames';
 import { replayTrial } from './replay';
 import { storyOf } from './story';
@@ -48,7 +49,8 @@ async function lessonOf(
   { lastName = t().outcomeName, ...staging }: { lastName?: string; subject?: NamedSubject } = {},
 ): Promise<Scenario> {
   const track = await replayTrial(trial);
-  const { steps, outcome } = daySteps(track, await storyOf(trial, shown));
+  const { captions, result } = await storyOf(trial, shown);
+  const morningEnd = track.lastFrameOf(MORNING.length);
   let lesson = lessonFromRun(title, track, null);
   lesson = withStep(lesson, MORNING.length, {
     ...staging,
@@ -60,10 +62,17 @@ async function lessonOf(
     ...staging,
     label: DAY_LABELS.last,
     name: lastName,
-    text: outcome,
+    text: result,
   });
   // The commands are split from the end, so that the numbers of the earlier commands stay valid.
-  for (const [at, { frame, name, text, deletes }] of [...steps.entries()].reverse()) {
+  for (const [at, { first, last, text }] of [...captions.entries()].reverse()) {
+    const [from, frame] = [morningEnd + first, morningEnd + last];
+    const importance = track.rows.importances[from] ?? IMPORTANCE.idle;
+    // The run's story has no step for a copy or a request, and joins a restart to the repair before it.
+    const isInStory =
+      importance > IMPORTANCE.write &&
+      track.commands[track.commandNumberOf(from) - 1]?.type !== 'start';
+    const name = isInStory ? wordsFor(track, { from, to: frame + 1 }).name : text.slice(0, -1);
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
     const later = stepAt(lesson, cut.commandNumber);
@@ -72,9 +81,9 @@ async function lessonOf(
     const highlights = (staging.subject?.topics ?? []).toSorted(
       (one, other) => Number(own.includes(other)) - Number(own.includes(one)),
     );
-    if (deletes) highlights.unshift('truncation');
+    if (importance === IMPORTANCE.truncation) highlights.unshift('truncation');
     lesson = withStep(lesson, cut.commandNumber, {
-      label: `step-${at + 1}`,
+      label: `event-${at + 1}`,
       name,
       ...staging,
       ...(highlights.length > 0 && { subject: { topics: highlights } }),

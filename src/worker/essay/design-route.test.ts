@@ -12,7 +12,6 @@ import { replayLesson } from '../lessons/replay-lesson';
 import { replayOf } from '../lessons/review';
 import { FIGURE_LESSONS } from '#content/essay/figure-lessons';
 import { dayLesson, figureLesson } from './day-lesson';
-import { firstSentence } from '#i18n/words';
 import { frameData } from '../frames/frame-data';
 import { scriptOf } from '../frames/subject/script';
 import { flightsIn } from './figure-frames';
@@ -85,12 +84,10 @@ test.each(FIGURE_LESSONS)(
       .frames({ from: 0, to: track.frameCount })
       .map((frame) => frameData(track, frame, { columns: 8, script }));
     const stops = lesson.steps.flatMap(({ beat }, at) =>
-      beat?.label.startsWith('step') ? { ...beat, frame: frames[track.lastFrameOf(at + 1)] } : [],
+      beat?.label.startsWith('event') ? { ...beat, frame: frames[track.lastFrameOf(at + 1)] } : [],
     );
-    expect(stops.length).toBeLessThanOrEqual(5);
-    for (const { text, frame } of stops) {
-      const headline = firstSentence(text);
-      expect(captions.map((caption) => caption.text)).toContain(headline);
+    expect(stops.map(({ text }) => text)).toEqual(captions.map(({ text }) => text));
+    for (const { text: headline, frame } of stops) {
       const pictured = JSON.stringify([
         frame?.view.brokers.map(({ state }) => state),
         frame?.transition.flights,

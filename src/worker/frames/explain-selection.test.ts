@@ -31,7 +31,7 @@ async function asked(id: string, frame: number, selection: Selection) {
 }
 
 test('a record that a later leader has is lost no more, and what broke stays broken', async () => {
-  const { track, explainer, frames } = await played('two-rounds');
+  const { track, explainer, frames } = await played('two-truncation-rounds');
   const span = produceSpans(frames, track.commandStarts).find(({ values }) => values[0] === 'c');
   const [lost = 0, back = 0] = span?.turnFrames ?? [];
   const selection = { kind: 'request', request: span?.request ?? 0 } as const;
@@ -57,7 +57,7 @@ test.each<Selection>([
 });
 
 test('the controller says why it elects nobody', async () => {
-  const { rows, notes } = await asked('a-setting-elects-nobody', 43, { kind: 'controller' });
+  const { rows, notes } = await asked('enabling-unclean-election', 43, { kind: 'controller' });
   expect(rows).toHaveLength(6);
   expect(notes).toContain('Broker 2 is in neither the ISR nor the ELR.');
   expect(notes).toContain('A broker that restarts after a crash is removed from the ELR.');
@@ -92,9 +92,9 @@ test.each(sampled(KAFKA_IDS, 24, 3))(
 );
 
 test('an answer that has arrived tells what it carried and what came of it', async () => {
-  const { frames } = await played('a-late-answer');
+  const { frames } = await played('stale-fetch-response');
   const message = frames[34]?.after.view.messages.at(-1)?.id ?? -1;
-  const at = (frame: number) => asked('a-late-answer', frame, { kind: 'message', message });
+  const at = (frame: number) => asked('stale-fetch-response', frame, { kind: 'message', message });
   const [underWay, arrived] = [await at(46), await at(47)];
   expect(arrived.sentence).toMatch(/Fetch response .* sent at 13,046 ms and arrived at 24,047 ms/);
   expect(arrived.why).toEqual(underWay.why);
@@ -104,7 +104,7 @@ test('an answer that has arrived tells what it carried and what came of it', asy
   expect((await at(33)).sentence).toBeUndefined();
 });
 
-test.each(['a-late-answer', 'three-histories'])(
+test.each(['stale-fetch-response', 'divergence-in-equal-length-logs'])(
   'every message that a frame of %s shows has an answer when it is gone',
   async (scenario) => {
     const { explainer, frames } = await played(scenario);
@@ -135,7 +135,7 @@ test('a message that travels between two frames has an answer too', async () => 
 
 test('a record stays committed when the high watermark falls back', async () => {
   const at = (frame: number) =>
-    asked('a-setting-elects-nobody', frame, { kind: 'record', broker: 1, offset: 1 });
+    asked('enabling-unclean-election', frame, { kind: 'record', broker: 1, offset: 1 });
   expect((await at(27)).sentence).toContain('is not committed');
   expect((await at(45)).sentence).toContain(
     'was committed, but broker 1’s high watermark is now only 1',
@@ -152,9 +152,9 @@ test.each<[Selection, string]>([
 });
 
 test('a message on a held link is not said to arrive', async () => {
-  const { frames } = await played('a-late-answer');
+  const { frames } = await played('stale-fetch-response');
   const message = frames[34]?.after.view.messages.at(-1)?.id ?? -1;
-  const { sentence } = await asked('a-late-answer', 40, { kind: 'message', message });
+  const { sentence } = await asked('stale-fetch-response', 40, { kind: 'message', message });
   expect(sentence).toContain('until the link is restored');
 });
 

@@ -1,7 +1,7 @@
 import type { Exercise } from '#lessons/exercise';
 import type { Scenario } from '#lessons/scenario';
 import { localizeScenario } from '#lessons/localize';
-import { tryNamesOf } from '#lessons/try-it/try-it';
+import { TRY_LABEL } from '#input/try-position';
 import { GUEST_PREFIX } from '#lessons/user-lesson';
 import { DAY_LABELS, FIGURE_LESSONS } from '#content/essay/figure-lessons';
 import { chosen, nameIn } from '#i18n/texts';
@@ -84,8 +84,8 @@ function summaryOf(scenario: Scenario): ScenarioSummary {
     summaries.push({ label, name, letters: charactersOf(text + asked), isAsked: asked !== '' });
     asked = '';
   }
-  for (const label of tryNamesOf(scenario))
-    summaries.push({ label, name: t().tryItStep, letters: TRY_LETTERS, isAsked: false });
+  if (scenario.tryIt !== undefined)
+    summaries.push({ label: TRY_LABEL, name: t().tryItStep, letters: TRY_LETTERS, isAsked: false });
   const { language, title, summary } = localized;
   return { id, number, title, summary, language, modelId, steps: summaries };
 }

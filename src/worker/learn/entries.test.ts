@@ -17,7 +17,10 @@ test('the course has its lessons in order, and each takes three to five minutes'
 
 test('the version comes from the configuration', () => {
   expect(entry('slow-follower')?.version).toEqual({ version: '4.4', changedRules: 0 });
-  expect(entry('cut-to-high-watermark')?.version).toEqual({ version: '4.4', changedRules: 1 });
+  expect(entry('truncation-to-high-watermark')?.version).toEqual({
+    version: '4.4',
+    changedRules: 1,
+  });
   expect(entry('shrink-recover-fence')?.version).toBeNull();
 });
 

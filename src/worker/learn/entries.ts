@@ -72,11 +72,7 @@ function sourceName(source: Source): readonly string[] {
 function keyPointsOf(scenario: Scenario): readonly string[] {
   const versions = [chosen().scenarios[scenario.id], scenario];
   return versions
-    .flatMap((texts) => [
-      texts?.conclusion?.takeaway,
-      texts?.tryIt?.question,
-      texts?.secondTryIt?.question,
-    ])
+    .flatMap((texts) => [texts?.conclusion?.takeaway, texts?.tryIt?.question])
     .filter((text) => text !== undefined);
 }
 
@@ -90,8 +86,8 @@ function textsOf(scenario: Scenario): readonly string[] {
   const captions = [...lessonSteps.map((step) => localized.step(step)), ...lessonSteps].flatMap(
     ({ text, name }) => (name === undefined ? [text] : [text, name]),
   );
-  const rules = [chosen().scenarios[scenario.id], scenario].flatMap((texts) =>
-    [texts?.tryIt, texts?.secondTryIt].flatMap((each) => each?.explanation ?? []),
+  const rules = [chosen().scenarios[scenario.id], scenario].flatMap(
+    (texts) => texts?.tryIt?.explanation ?? [],
   );
   return [...new Set([...captions, ...questions, ...rules, summary])];
 }

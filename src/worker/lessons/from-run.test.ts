@@ -7,7 +7,7 @@ test('a copy has the translated feedback of each choice, and no English that wou
   const choices = [
     { answer: 1, feedback: 'One.' },
     { answer: 2, feedback: 'Two.' },
-    { answer: 3, ifOnly: 'three' },
+    { answer: 3, feedback: 'Three.' },
     { answer: 4, feedback: 'Four.' },
   ];
   const entry = {
@@ -17,7 +17,7 @@ test('a copy has the translated feedback of each choice, and no English that wou
   };
   const text = JSON.stringify({ id: 'own', start: { label: 'start', text: '' }, steps: [entry] });
   const lesson = readAs('lesson', { text, name: null });
-  const question = { ask: '谁？', ifOnly: [null, '二'], feedback: ['一。', null, '三。'] };
+  const question = { ask: '谁？', feedback: ['一。', null, '三。'] };
   const own = { title: '', summary: '', steps: { later: { name: '', text: '', question } } };
   choose({ ...ENGLISH, scenarios: { own } });
   onTestFinished(() => {
@@ -25,7 +25,7 @@ test('a copy has the translated feedback of each choice, and no English that wou
   });
   expect(localizedCopy(lesson).steps[0]?.question?.choices).toEqual([
     { answer: 1, feedback: '一。' },
-    { answer: 2, ifOnly: '二' },
+    { answer: 2, feedback: 'Two.' },
     { answer: 3, feedback: '三。' },
     { answer: 4, feedback: 'Four.' },
   ]);

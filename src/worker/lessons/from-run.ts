@@ -2,7 +2,6 @@ import type { TrackHandle } from '#engine/track-handle';
 import { lessonStepsOf } from '#lessons/check';
 import { localizeConclusion, localizeScenario } from '#lessons/localize';
 import type { Scenario } from '#lessons/scenario';
-import { withOneTryIt } from '#lessons/try-it/try-it';
 import { localizeTryIt } from '#lessons/try-it/words';
 import { sharedCommands } from '../scenarios/lesson';
 import t from '#texts/own-lessons';
@@ -10,15 +9,12 @@ import t from '#texts/own-lessons';
 /** A scenario with its texts in the current language, which is what the author wants to edit. */
 export function localizedCopy(scenario: Scenario): Scenario {
   const localized = localizeScenario(scenario);
-  const lesson = withOneTryIt(scenario);
-  const { id, tryIt, conclusion } = lesson;
+  const { id, tryIt, conclusion } = scenario;
   const copy = {
-    ...lesson,
+    ...scenario,
     title: localized.title,
     summary: localized.summary,
-    ...(tryIt !== undefined && {
-      tryIt: localizeTryIt(id, scenario.secondTryIt ? 'try2' : 'try', tryIt),
-    }),
+    ...(tryIt !== undefined && { tryIt: localizeTryIt(id, tryIt) }),
     start: localized.step(scenario.start),
     steps: scenario.steps.map(({ command, beat, question }) => ({
       command,

@@ -181,11 +181,10 @@ test('a damaged lesson is listed, and is exported as it is', async () => {
   expect((await tab.ask({ type: 'exportLesson', id: 'my-damaged' })).text).toBe('{"steps": [');
 });
 
-test('a takeaway needs no challenge, and its file says that it needs version 3', async () => {
+test('a takeaway needs no challenge', async () => {
   const { tab, id } = await browserWithCopy();
   await edit(tab, id, (lesson) => withTakeaway(lesson, 'Followers pull.'));
   const { text } = await tab.ask({ type: 'exportLesson', id });
-  expect(text).toContain('isrscope-lesson/3');
   const added = await tab.ask({ type: 'addLesson', text, name: null, keep: false });
   const { run } = await tab.ask({ type: 'openScenario', scenarioId: added.id, at: 0 });
   expect(run.conclusion).toMatchObject({ takeaway: 'Followers pull.', hasChallenge: false });

@@ -61,7 +61,7 @@ export async function lessonFromOpenRun(
       advice: t().branchEarlier,
     }));
   }
-  const lesson = lessonFromRun(run.title, track, await context.scenarios.find(run.scenarioId));
+  const lesson = lessonFromRun(run.title, track, await context.scenarios.of({ run, track }));
   return await addToMyLessons(context, await withProposedSteps(lesson, track));
 }
 
@@ -169,9 +169,11 @@ export async function renameLesson(
 /** Any scenario as a file. A stored lesson that cannot be read is exported as it is. */
 export async function exportLesson(context: RunContext, { id }: OfLesson): Promise<TextFile> {
   const stored = await context.scenarios.lessonStore.read(id);
-  const title = stored === null ? (await find(context, id)).title : (stored.lesson?.title ?? id);
-  const text = stored?.text ?? writeLesson(await find(context, id));
-  return { type: 'file', name: fileNameOf(title, 'lesson.json'), text };
+  // A lesson that cannot be read is saved as it is stored, so that its author can fix it.
+  if (stored?.lesson === null)
+    return { type: 'file', name: fileNameOf(id, 'lesson.json'), text: stored.text };
+  const lesson = await find(context, id);
+  return { type: 'file', name: fileNameOf(lesson.title, 'lesson.json'), text: writeLesson(lesson) };
 }
 
 export async function exportMarkdown(context: RunContext, { id }: OfLesson): Promise<TextFile> {

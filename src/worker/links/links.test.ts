@@ -127,7 +127,7 @@ test('a newer link, a newer file, an unknown command and a bomb each have their 
   const reasonOf = async (each: string) => (await browser().tab.fail(opening(each))).reason;
   const withText = (from: string, to: string) => rewritten(code, { text: text.replace(from, to) });
   expect(await reasonOf('z2.anything')).toContain('made by a newer version');
-  expect(await reasonOf(await withText('run/1', 'run/7'))).toContain('made by a newer version');
+  expect(await reasonOf(await withText('run/', 'run/9'))).toContain('made by a newer version');
   expect(await reasonOf(await withText('"produce"', '"teleport"'))).toMatch(
     /cannot replay.*teleport/,
   );

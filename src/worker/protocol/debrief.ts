@@ -73,6 +73,4 @@ export interface Remedy {
   readonly changes: SettingChanges;
   readonly effect: string;
   readonly price: string;
-  /** Set if the outcome is an artefact of the model, and the setting makes the run behave as real Kafka does. */
-  readonly isRealKafka?: true;
 }

@@ -11,7 +11,6 @@ import type { Selection } from '#core/model';
 import type { Pair } from '#engine/comparison/axis';
 import type { FrameTimes, TimeRange } from '#engine/frame-times';
 import type { Language } from '#i18n/languages';
-import type { TryName } from '#input/try-position';
 import type { AwaitedRecord } from '#lessons/awaited-record';
 import type { Cut } from '#lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
@@ -166,7 +165,7 @@ export interface SimulatorRequests {
 
   /** Computes one more point of a Try it's chart, and returns the chart so far. The points of the switch's `option` come first. */
   tryChart: Call<
-    { scenarioId: string; name: TryName; option: string | null },
+    { scenarioId: string; option: string | null },
     Tagged<'tryChart', { chart: TryChart }>
   >;
 

@@ -9,7 +9,6 @@ import type { MetGoals } from '#core/sandbox-goal';
 import type { FrameView } from '#core/view';
 import type { GradedQuestion } from '#lessons/grading';
 import type { Source } from '#lessons/scenario';
-import type { TryName } from '#input/try-position';
 import type { Language } from '#i18n/languages';
 import type { StepKind } from '#engine/story/step';
 import type { Hurry, Transition } from '#engine/playback/transition';
@@ -218,8 +217,8 @@ export interface RunInfo {
   readonly conclusion: ConclusionInfo | null;
   /** The slider, switch and result of a lesson's Try it; null unless the run is one position of that Try it. */
   readonly tryIt: TryItInfo | null;
-  /** The Try its of the run's lesson. Next leads to the last. */
-  readonly tryNames: readonly TryName[];
+  /** Whether the run's lesson has a Try it. */
+  readonly hasTryIt: boolean;
   /** The frame that shows the problem with which a lesson opens; null if the run is no such lesson. */
   readonly symptomAt: FrameIndex | null;
   /** Present only if the run is a what-if, which answers a question from a talk's audience. */

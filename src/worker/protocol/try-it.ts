@@ -1,10 +1,8 @@
 import type { FrameIndex } from '#core/ids';
-import type { TryName } from '#input/try-position';
 import type { Region, Unit } from '#lessons/try-it/try-it';
 
 /** A lesson's Try it in the chosen language, with the position of the slider and switch whose run is open. */
 export interface TryItInfo {
-  readonly name: TryName;
   /** Identifies the chart's data. The key changes when an author changes what the chart shows. */
   readonly key: string;
   readonly question: string;

@@ -68,7 +68,7 @@ export async function replayNew(
 ): Promise<CreatedRun> {
   const track = await replayInput({ run, commands });
   // A lesson's own commands under its own settings solve no exercise, but the commands after them may.
-  const shared = sharedCommands(await scenarios.find(run.scenarioId), track);
+  const shared = sharedCommands(await scenarios.of({ run, track }), track);
   const from = track.commandStarts[shared + 1] ?? track.frameCount;
   return { run, track, from, playhead: 0 };
 }

@@ -126,7 +126,7 @@ test('a file in which MiniKafka’s clock is cut short is refused', async () => 
 });
 
 test('a message that routine takes in the last ms of a run can be dropped at the frame before', async () => {
-  const { tab } = await openScenario('a-late-answer');
+  const { tab } = await openScenario('stale-fetch-response');
   await tab.ask({ type: 'perform', command: { type: 'advanceClock', ms: 506 }, after: 8 });
   const { frames } = await tab.ask({ type: 'frames', from: 12, to: 99, columns: 8 });
   const [before = [], last = []] = frames.map(({ view }) => view.messages.map(({ id }) => id));

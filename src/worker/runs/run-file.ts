@@ -1,5 +1,5 @@
-import { runVersionOf } from '#files/format-version';
 import { validate } from '#input/validate';
+import { newestFormat } from '#migrations/versions';
 import { commandList } from '#models/command-schema';
 import { configSchemaFor } from '../validation/check-input';
 import type { RunSource } from '../storage/run';
@@ -10,7 +10,7 @@ export function writeRunFile(source: RunSource): string {
   const config = validate(configSchemaFor(source.run), source.run.config, 'config');
   const commands = validate(commandList, source.commands, 'commands');
   const fields = [
-    ['format', `isrscope-run/${runVersionOf(config, commands)}`],
+    ['format', newestFormat('run')],
     ['title', title],
     ['modelId', modelId],
     ['scenarioId', scenarioId],

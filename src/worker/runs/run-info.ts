@@ -8,7 +8,6 @@ import type { TrackHandle } from '#engine/track-handle';
 import { textOf } from '#i18n/phrases';
 import { commandName, offeredTypes } from '#models/index';
 import type { Scenario } from '#lessons/scenario';
-import { tryNamesOf } from '#lessons/try-it/try-it';
 import { endsFrom } from '#engine/runs-clock';
 import { conclusionOf } from '../scenarios/conclusion';
 import { invitationsOf } from '../scenarios/invitations';
@@ -75,7 +74,7 @@ export function runInfo(
     conclusion: conclusionOf(taught, track),
     otherSettings: otherSettingsOf(track),
     tryIt: null,
-    tryNames: scenario === null ? [] : tryNamesOf(scenario),
+    hasTryIt: scenario?.tryIt !== undefined,
     symptomAt: run.kind === 'own' ? null : symptomFrame(run.scenarioId, lesson.steps),
     sources: lesson.sources,
     internals: taught?.internals ?? [],

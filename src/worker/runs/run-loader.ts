@@ -1,12 +1,13 @@
 import type { Scenario } from '#lessons/scenario';
 import { readTryPosition, type TryPosition } from '#input/try-position';
-import { tryItNamed } from '#lessons/try-it/try-it';
 import { readWhatIfId, whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
 import { isLive, type Command } from '#core/command';
 import type { FrameIndex, CommandNumber, Ms } from '#core/ids';
+import { sameData } from '#core/same-data';
 import { forkAt } from '#engine/fork';
 import { endsFrom } from '#engine/runs-clock';
 import type { TrackHandle } from '#engine/track-handle';
+import { scenarioOfRun } from '#migrations/scenario-versions';
 import { scenarioCommandCount } from '../scenarios/lesson';
 import { newRun } from './load-run';
 import type { RunRepository } from './run-repository';
@@ -38,6 +39,7 @@ import {
 } from '../validation/rejection';
 import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from '../storage/run';
 import type { Scenarios } from '../scenarios/scenarios';
+import type { StoredRun } from '../storage/stored-run';
 import { UnusableRun } from '../storage/store-problem';
 import type { ActiveRuns } from './active-runs';
 import { offeredTypes } from '#models/index';
@@ -97,7 +99,7 @@ export class RunLoader {
     const scenario = await this.scenarios.find(scenarioId);
     if (scenario === null) throw notFound('scenario', scenarioId);
     const position = readTryPosition(at);
-    if (position && tryItNamed(scenario, position.name))
+    if (position && scenario.tryIt)
       return this.runs.addUnstored(await this.tryRun(scenario, position));
     if (keepsPlace) return await this.openRun(scenarioRunId(scenario), null);
     return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
@@ -142,6 +144,11 @@ export class RunLoader {
       return await this.openOwnRunOf(scenario, (track) =>
         frame === null && !isKnown ? frameIn(scenario, track, null) : frameOf(track),
       );
+    }
+    const earlier = scenario && (await this.earlierRunOf(scenario, runId));
+    if (scenario !== null && earlier !== null) {
+      const place = frame ?? earlier.playhead ?? 0;
+      return await this.openOwnRunOf(scenario, (track) => Math.min(place, track.frameCount - 1));
     }
     try {
       return await this.runs.open(runId, null, frameOf, ignoresSize);
@@ -261,7 +268,7 @@ export class RunLoader {
       this.repository.edits.noteUndo(original.open, active.open);
       return original;
     }
-    const given = scenarioCommandCount(this.scenarios.cached(run.scenarioId), track);
+    const given = scenarioCommandCount(this.scenarios.cachedOf({ run, track }), track);
     const commandNumber = undoTarget(active.open);
     if (commandNumber < given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
     return await this.runs.showUpTo(active, commandNumber);
@@ -315,6 +322,17 @@ export class RunLoader {
     const { open } = active;
     open.playhead = Math.min(frame ?? open.playhead, open.track.frameCount - 1);
     return active;
+  }
+
+  /** The stored run with this id, if it is the scenario as an earlier release stored it, with today's commands. */
+  private async earlierRunOf(scenario: Scenario, runId: string): Promise<StoredRun | null> {
+    const stored = (await this.repository.store?.read(runId).catch(() => null)) ?? null;
+    if (stored === null) return null;
+    const { head, commands } = stored;
+    const { config } = scenarioOfRun(scenario, { config: head.config, commands });
+    return sameData([head.config, commands], [config, scenarioRun(scenario).commands])
+      ? stored
+      : null;
   }
 
   private async openOwnRunOf(

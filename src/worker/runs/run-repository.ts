@@ -1,5 +1,6 @@
 import { localizeScenario } from '#lessons/localize';
 import { RUN_FRAMES_MAX, TITLE_LENGTH_MAX } from '#core/limits';
+import { sameData } from '#core/same-data';
 import { freeTitle } from '#files/title';
 import type { KeyValue } from '../storage/key-value';
 import { EditHistory } from './edit-history';
@@ -109,13 +110,15 @@ export class RunRepository {
   /** Runs that share an ancestor with this one, oldest first. */
   family(run: Run): readonly RunBranch[] {
     const root = this.rootOf(run);
+    const twins = this.twinsOf(root);
+    const merged = (runId: string): string => (twins.has(runId) ? root : runId);
     return this.heads()
-      .filter((head) => this.rootOf(head) === root)
+      .filter((head) => !twins.has(head.runId) && merged(this.rootOf(head)) === root)
       .toSorted((one, other) => one.createdSeq - other.createdSeq)
       .map((head) => ({
         runId: head.runId,
         title: this.titleOf(head),
-        parentId: head.forkedFrom?.runId ?? null,
+        parentId: head.forkedFrom && merged(head.forkedFrom.runId),
         parentFrame: head.forkedFrom?.frame ?? null,
         frames: head.frames,
       }));
@@ -155,6 +158,20 @@ export class RunRepository {
 
   private rootOf(run: Run): string {
     return rootOf(run.runId, (runId) => this.head(runId)?.forkedFrom?.runId ?? null);
+  }
+
+  /** A scenario's run gets another id when only its settings change. These are its other ids, whose branches stay in its family. */
+  private twinsOf(runId: string): ReadonlySet<string> {
+    const own = this.head(runId);
+    const shapeOf = ({ kind, scenarioId, steps, frames }: Head) => [
+      kind,
+      scenarioId,
+      steps,
+      frames,
+    ];
+    const isTwin = (head: Head): boolean =>
+      own?.kind === 'scenario' && head.runId !== runId && sameData(shapeOf(head), shapeOf(own));
+    return new Set(this.heads().flatMap((head) => (isTwin(head) ? head.runId : [])));
   }
 
   private heads(): readonly Head[] {

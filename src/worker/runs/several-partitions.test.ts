@@ -12,7 +12,7 @@ import { finalScoreboard } from '#engine/partitions/totals';
 import { captionOfStretch, sentenceAt } from '#engine/story/caption';
 import type { TrackHandle } from '#engine/track-handle';
 import { modelOf } from '#models/index';
-import { newRunSettings } from '#models/kafka/defaults';
+import { kafkaDefaults } from '#models/kafka/defaults';
 import { partitionForKey } from '#models/kafka/topics/key-partition';
 import { openTrack } from '#models/load';
 import { sampled } from '#testing/sweep';
@@ -34,7 +34,7 @@ const CONFIG: ClusterConfig = {
   ...modelOf('kafka').defaultConfig,
   brokers: BROKERS,
   kafka: {
-    ...newRunSettings(BROKERS),
+    ...kafkaDefaults(BROKERS),
     topics: [{ name: 'orders', minInsyncReplicas: 2, replicas: REPLICAS }],
   },
 };

@@ -9,7 +9,6 @@ import type { Milestone, Scenario } from '#lessons/scenario';
 import { solvedFrames } from './exercises';
 import { sharedCommands } from './lesson';
 import { labelOf } from './milestone-label';
-import { acceptsEarlyWrite, releasedGoalOf } from './released-goals';
 import t from '#texts/milestone-labels';
 import type { ConclusionInfo } from '../protocol';
 
@@ -32,7 +31,7 @@ interface Progress {
   readonly solvedAt: FrameIndex | null;
   /** The frame at which the attempt failed, because a count that the challenge forbids rose. Later frames are ignored. */
   readonly failedAt: FrameIndex | null;
-  /** Whether the run is a stored solution of an earlier release's version of this challenge. */
+  /** Whether the run met the goal that `alsoSolvedBy` names, and not the parts that the page lists. */
   readonly solvedReleased?: boolean;
 }
 
@@ -46,14 +45,14 @@ export function startCommandOf(scenario: Scenario): CommandNumber | undefined {
 export function progressOf(scenario: Scenario | null, track: TrackHandle): Progress | null {
   if (scenario?.conclusion?.challenge === undefined) return null;
   const { id, modelId } = scenario;
-  const { goal, avoid = [], waitMs } = scenario.conclusion.challenge;
+  const { goal, avoid = [] } = scenario.conclusion.challenge;
+  const { alsoSolvedBy = null, rejectsEarlyWrite = false } = scenario.grading ?? {};
   const startCommand = startCommandOf(scenario);
   const shared = sharedCommands(scenario, track);
   if (startCommand === undefined || shared < startCommand) return null;
   const startsAt = track.lastFrameOf(startCommand);
-  const attempt = track.commands.slice(shared);
   const follow = (milestones: readonly Milestone[]) => {
-    const count = trackGoal(milestones, { acceptsEarlyWrite: acceptsEarlyWrite(attempt, waitMs) });
+    const count = trackGoal(milestones, { acceptsEarlyWrite: !rejectsEarlyWrite });
     const reachedAt: FrameIndex[] = [];
     let failedAt: FrameIndex | null = null;
     const solvedBy = (frame: LessonFrame): boolean => {
@@ -67,8 +66,7 @@ export function progressOf(scenario: Scenario | null, track: TrackHandle): Progr
     const solvedAt = solvedFrames([{ id, modelId, solvedBy }], track, startsAt + 1).get(id) ?? null;
     return { startsAt, reachedAt, solvedAt, failedAt };
   };
-  const released = releasedGoalOf(id, attempt);
-  const solvedAt = released === null ? null : follow(released).solvedAt;
+  const solvedAt = alsoSolvedBy === null ? null : follow(alsoSolvedBy).solvedAt;
   return solvedAt === null
     ? follow(goal)
     : {

@@ -45,9 +45,9 @@ test('Chinese has the same order, and each reason stays with its choice', async 
       const said = chinese.scenarios[run.scenario.id]?.steps[beat?.label ?? '']?.question;
       if (said === undefined) continue;
       const asListed = question?.choices.map(
-        (listed) => choices.find(({ answer }) => answer === listed.answer)?.ifOnly,
+        (listed) => choices.find(({ answer }) => answer === listed.answer)?.feedback,
       );
-      expect(asListed).toEqual(said.ifOnly);
+      expect(asListed).toEqual(said.feedback);
       translated += 1;
     }
   }

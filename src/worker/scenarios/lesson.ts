@@ -3,6 +3,7 @@ import { ONE_MINUTE } from '#content/one-minute';
 import { isLive, isWait } from '#core/command';
 import type { FrameIndex, CommandNumber } from '#core/ids';
 import { commandName } from '#models/index';
+import { equalCommands } from '#lessons/equal-commands';
 import { rightChoiceOf, type Grader } from '#lessons/grading';
 import type { Scenario, Source } from '#lessons/scenario';
 import { localizeScenario } from '#lessons/localize';
@@ -65,25 +66,18 @@ function timed(scenarioId: string, track: TrackHandle, steps: readonly StepInfo[
 
 /** How many leading commands of the run are the scenario's; 0 if the run has another configuration. */
 export function sharedCommands(scenario: Scenario | null, track: TrackHandle): CommandNumber {
-  return isConfigured(scenario, track) ? equalCommands(scenario, track) : 0;
+  return isConfigured(scenario, track) ? equalCommands(scenario, track.commands) : 0;
 }
 
 /** How many leading commands of the run came from the scenario, under any configuration. Undo stops at that command. */
 export function scenarioCommandCount(scenario: Scenario | null, track: TrackHandle): CommandNumber {
   if (scenario === null) return 0;
-  const equal = equalCommands(scenario, track);
+  const equal = equalCommands(scenario, track.commands);
   const next = track.commands[equal];
   // A clock command of the scenario that a branch shortened is not the user's command.
   const own = scenario.steps[equal]?.command.type;
   const isShortened = next?.type === 'advanceClock' && next.stopAfter !== undefined;
   return isShortened && (own === 'advanceClock' || own === 'runUntil') ? equal + 1 : equal;
-}
-
-function equalCommands(scenario: Scenario, track: TrackHandle): CommandNumber {
-  const different = scenario.steps.findIndex(
-    ({ command }, index) => !sameData(command, track.commands[index]),
-  );
-  return different === -1 ? scenario.steps.length : different;
 }
 
 function isConfigured(scenario: Scenario | null, track: TrackHandle): scenario is Scenario {

@@ -2,12 +2,19 @@ import type { Scenario } from '#lessons/scenario';
 import { chosen } from '#i18n/texts';
 import { localizeScenario } from '#lessons/localize';
 import { isUserLessonId } from '#lessons/user-lesson';
+import type { TrackHandle } from '#engine/track-handle';
+import { scenarioOfRun } from '#migrations/scenario-versions';
 import { LessonStore } from '../storage/lesson-store';
 import { Rejection } from '../validation/rejection';
 import type { KeyValue } from '../storage/key-value';
 
 /** A loader for each scenario, by id, in the order of the catalogue. */
 export type ScenarioLoaders = ReadonlyMap<string, () => Promise<Scenario>>;
+
+interface Played {
+  readonly run: { readonly scenarioId: string | null };
+  readonly track: TrackHandle;
+}
 
 /** Loads built-in scenarios and the user's lessons on demand, and caches them. A load that failed is tried again on the next use. */
 export class Scenarios {
@@ -58,6 +65,18 @@ export class Scenarios {
     } catch {
       throw scenarioNotLoaded();
     }
+  }
+
+  /** The scenario that a run comes from, in the version that the run follows; null if there is none. Throws as `find` does. */
+  async of(played: Played): Promise<Scenario | null> {
+    await this.find(played.run.scenarioId);
+    return this.cachedOf(played);
+  }
+
+  /** The same if the scenario is already loaded; otherwise null. */
+  cachedOf({ run, track }: Played): Scenario | null {
+    const scenario = this.cached(run.scenarioId);
+    return scenario && scenarioOfRun(scenario, track);
   }
 
   /** Loads the scenarios with these ids, by default all built-in ones in order. A scenario that fails to load is left out. */

@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import keys from '#content/course/topic-across-brokers.md';
-import lessonSix from '#content/course/leader-failover.md';
-import { without } from '#lessons/edit';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
-import { lessonVersionOf } from '#files/lesson-version';
 import { probeCommand } from '#lessons/probe';
 import type { Challenge, Milestone, Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import { settingsOf } from '#models/kafka/defaults';
@@ -132,29 +129,4 @@ test('the editor can ask about the response to a write in any partition', async 
   const { about } = defined(awaitedAt(track, 2));
   expect(about).toEqual({ of: 'produceResponse', partition: 'orders-2' });
   expect(probeCommand(about, replayOf(track).framesOf(2), () => undefined)).toBe('acknowledged');
-});
-
-test('a lesson with one partition needs format version 2 only if it uses the newer fields', () => {
-  // A Try it, or a question's feedback, would need a later version.
-  const steps = lessonSix.steps.map((step) => without(step, 'question'));
-  const failover = { ...without(lessonSix, 'tryIt'), steps };
-  const conclusion = defined(failover.conclusion);
-  const withGoal = (milestone: Milestone): Scenario => ({
-    ...failover,
-    conclusion: {
-      ...conclusion,
-      challenge: { ...defined(conclusion.challenge), goal: [milestone] },
-    },
-  });
-  const lessons: Scenario[] = [
-    withGoal({ of: 'inSync', broker: 1 }),
-    withGoal({ of: 'shutDown', broker: 1 }),
-    withGoal({ of: 'state', expect: { counts: { offlinePartitions: 1 } } }),
-    { ...failover, checks: [{ after: 'start', expect: { leaderCounts: { 1: 1 } } }] },
-    {
-      ...failover,
-      unplaced: [{ question: { ask: '', about: { of: 'offlinePartitions' }, choices: [] } }],
-    },
-  ];
-  expect(lessons.map(lessonVersionOf)).toEqual([1, 2, 2, 2, 2]);
 });

@@ -3,6 +3,7 @@ import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
 import { shortHash } from '#core/short-hash';
 import type { Scenario } from '#lessons/scenario';
+import { upgradeScenarioId } from '#migrations/renamed';
 
 /** A run's identity and configuration. With the commands, this is the whole run, since everything else is replayed. */
 export interface Run {
@@ -43,7 +44,7 @@ export function scenarioRunId(scenario: Scenario): string {
 /** The scenario that an id from {@link scenarioRunId} names; null for the id of a user's run. */
 export function scenarioIdOf(runId: string): string | null {
   const end = runId.indexOf('@');
-  return end === -1 ? null : runId.slice(0, end);
+  return end === -1 ? null : upgradeScenarioId(runId.slice(0, end));
 }
 
 /** The run that shows a scenario as it is written. */

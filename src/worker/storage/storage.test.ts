@@ -2,6 +2,7 @@ import { MemoryKeyValue } from './memory-key-value';
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { NEWEST } from '#migrations/versions';
 import { kafkaDefaults } from '#models/kafka/defaults';
 import type { Command } from '#core/command';
 import { MINIKAFKA_LOAD } from '#bench/long-run';
@@ -39,20 +40,17 @@ describe('in IndexedDB', () => {
     expect(await second.ask({ type: 'catalogue' })).toEqual(await first.ask({ type: 'catalogue' }));
   });
 
-  test('only a run with topics has a head of version 2, and it is restored', async () => {
+  test('a run with or without topics has a head of the newest version, and is restored', async () => {
     const topics = [{ name: 'a', minInsyncReplicas: 1, replicas: [[1], [2]] }];
     const keyValue = new MemoryKeyValue();
     const open = () => openTab({ openStore: () => Promise.resolve(keyValue) });
-    for (const [version, kafka] of [
-      [1, {}],
-      [2, { topics }],
-    ] as const) {
+    for (const kafka of [{}, { topics }]) {
       const text = JSON.stringify({
         config: { kafka: { ...kafkaDefaults([1, 2, 3]), ...kafka } },
         commands: [produce('a')],
       });
       const { run } = await open().ask({ type: 'importRun', text });
-      expect(keyValue.values.get(`run/${run.runId}`)).toContain(`"version":${version}`);
+      expect(keyValue.values.get(`run/${run.runId}`)).toContain(`"version":${NEWEST.run}`);
       const restored = await open().ask({ type: 'openLast' });
       expect(restored.run).toMatchObject({ runId: run.runId, storage: { trouble: null } });
     }

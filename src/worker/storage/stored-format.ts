@@ -2,7 +2,7 @@ import type { BrokerId, CommandNumber } from '#core/ids';
 import { eachPartition, partitionNameOf } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Log } from '#core/log';
-import { runVersionOf } from '#files/format-version';
+import { NEWEST } from '#migrations/versions';
 import type { Run } from './run';
 
 /**
@@ -23,9 +23,9 @@ import type { Run } from './run';
  *
  * In a run with several partitions, B is a broker and a partition's index, as in `2.5`. Frames are never stored: they are replayed.
  *
- * A head is written with the oldest version that can hold its run. This constant is the newest version that can be read.
+ * A head has the version of a run file.
  */
-export const STORE_VERSION = 6;
+export const STORE_VERSION = NEWEST.run;
 
 /** How many commands or batches are stored under one key. */
 export const SEGMENT_SIZE = 256;
@@ -68,11 +68,10 @@ export interface BrokerMetadata {
 
 /** The head to store for a run, with the track's counts of commands and frames. */
 export function headOf(run: Run, track: TrackHandle): Head {
-  const { commands } = track;
   return {
-    version: runVersionOf(run.config, commands),
+    version: STORE_VERSION,
     ...run,
-    steps: commands.length,
+    steps: track.commands.length,
     frames: track.frameCount,
   };
 }

@@ -4,6 +4,7 @@ import { NUMBER_MAX, RUN_COMMANDS_MAX, TITLE_LENGTH_MAX } from '#core/limits';
 import type { Schema } from '#input/validate';
 import { configSchemaFor, runTitle } from '../validation/check-input';
 import { recordValue, text, whole } from '#input/schemas';
+import { upgradeHead } from '#migrations/stored-run';
 import { STORE_VERSION, type BrokerMetadata, type Head } from './stored-format';
 
 /** The schemas of the stored values that stored-format.ts describes. */
@@ -20,9 +21,13 @@ export const versionOnly = v.object({ version: whole(1) });
 export const titleOnly = v.object({ title: text(TITLE_LENGTH_MAX) });
 
 /** Reads only a head's scenario, which is opened in place of a damaged run. */
-export const scenarioOnly = v.object({ scenarioId: v.nullable(id) });
+export const scenarioOnly = v.pipe(
+  v.unknown(),
+  v.transform(upgradeHead),
+  v.object({ scenarioId: v.nullable(id) }),
+);
 
-export const head: Schema<Head> = v.lazy((input) =>
+const currentHead = v.lazy((input) =>
   v.strictObject({
     version: whole(1, STORE_VERSION),
     runId: id,
@@ -37,6 +42,8 @@ export const head: Schema<Head> = v.lazy((input) =>
     frames: whole(1),
   }),
 );
+
+export const head: Schema<Head> = v.pipe(v.unknown(), v.transform(upgradeHead), currentHead);
 
 export const session = v.strictObject({ runId: id });
 export const solution = v.strictObject({ runId: id, frame: count });

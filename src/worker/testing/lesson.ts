@@ -35,7 +35,7 @@ export const lesson: Scenario = {
         ask: 'Who is in the ISR?',
         corrects: 'M21',
         about: { of: 'isr' },
-        choices: [{ answer: [1, 2], ifOnly: 'the cap were 1' }, { answer: [1] }],
+        choices: [{ answer: [1, 2], feedback: 'The cap is not 1.' }, { answer: [1] }],
       },
     },
     {

@@ -5,7 +5,7 @@ import { localizeScenario } from '#lessons/localize';
 import type { Scenario } from '#lessons/scenario';
 import { MEASURE_UNITS } from '#lessons/try-it/measure-names';
 import t from '#texts/try-it-words';
-import type { TryName } from '#input/try-position';
+import { TRY_LABEL } from '#input/try-position';
 import { valuesOf, type TryIt } from '#lessons/try-it/try-it';
 import {
   resultSentence,
@@ -25,7 +25,6 @@ const NEWS_MS = 1_000;
 
 interface Position {
   readonly lesson: Scenario;
-  readonly name: TryName;
   readonly tryIt: TryIt;
   readonly key: string;
   /** The Try it's run as its author wrote it, without a variation. */
@@ -40,10 +39,10 @@ export function narrationOf(position: Position): Narration {
 }
 
 function infoAt(
-  { lesson, name, tryIt: written, key, point, track }: Position,
+  { lesson, tryIt: written, key, point, track }: Position,
   { captionedFrom }: Script,
 ): ReturnType<Narration['info']> {
-  const tryIt = withDefaultTexts(localizeTryIt(lesson.id, name, written));
+  const tryIt = withDefaultTexts(localizeTryIt(lesson.id, written));
   const { question, explanation, slider, regions } = tryIt;
   const { value, option, outcome, region, frame } = point;
   const headline = resultSentence(tryIt, point);
@@ -51,7 +50,7 @@ function infoAt(
     language: localizeScenario(lesson).language,
     steps: [
       {
-        label: name,
+        label: TRY_LABEL,
         name: regions[region]?.name ?? t().resultStep,
         text: paragraph(explanation === undefined ? [headline] : [headline, explanation]),
         commandNumber: track.commandNumberOf(frame),
@@ -62,7 +61,6 @@ function infoAt(
       },
     ],
     tryIt: {
-      name,
       key,
       question,
       slider: { label: slider.label, unit: slider.unit, values: valuesOf(slider) },

@@ -5,8 +5,8 @@ import type { Scenario } from '#lessons/scenario';
 import { MEASURE_NAMES } from '#lessons/try-it/measure-names';
 import { MEASURES } from '#lessons/try-it/measures';
 import t from '#texts/try-it-words';
-import { TRY_LABEL, tryLabel, type TryName, type TryPosition } from '#input/try-position';
-import { optionsOf, tryItNamed, valuesOf } from '#lessons/try-it/try-it';
+import { tryLabel, type TryPosition } from '#input/try-position';
+import { optionsOf, valuesOf } from '#lessons/try-it/try-it';
 import { framesResponse } from '../frames/queries';
 import { newRun } from '../runs/load-run';
 import type { OpenRun } from '../runs/open-run';
@@ -22,9 +22,8 @@ const SWEEPS_MAX = 2;
 /** The cached runs of each Try it, keyed by its definition without the texts. The most recently used is last. */
 const sweeps = new Map<string, Sweep>();
 
-async function sweepOf(lesson: Scenario, name: TryName = TRY_LABEL) {
-  const { id, modelId } = lesson;
-  const tryIt = tryItNamed(lesson, name);
+async function sweepOf(lesson: Scenario) {
+  const { id, modelId, tryIt } = lesson;
   if (tryIt === undefined) throw wrongInput('at', () => t().noTryIt);
   // The key leaves out the texts, so that an author's typing causes no replay.
   const content = JSON.stringify([
@@ -36,10 +35,7 @@ async function sweepOf(lesson: Scenario, name: TryName = TRY_LABEL) {
   sweeps.delete(content);
   sweeps.set(content, sweep);
   for (const old of [...sweeps.keys()].slice(0, -SWEEPS_MAX)) sweeps.delete(old);
-  return {
-    sweep,
-    narrated: { lesson, name, tryIt, key: shortHash(content), original: sweep.original },
-  };
+  return { sweep, narrated: { lesson, tryIt, key: shortHash(content), original: sweep.original } };
 }
 
 /** The run at a position of the slider and the switch. */
@@ -48,7 +44,7 @@ export async function tryRun(
   lesson: Scenario,
   position: TryPosition,
 ): Promise<OpenRun> {
-  const { sweep, narrated } = await sweepOf(lesson, position.name);
+  const { sweep, narrated } = await sweepOf(lesson);
   const { slider } = narrated.tryIt;
   const options = optionsOf(narrated.tryIt);
   const value = position.value ?? slider.start ?? slider.from;
@@ -62,7 +58,7 @@ export async function tryRun(
     );
   }
   const { point, track } = await sweep.at({ value, option });
-  const runId = `${lesson.id}@${tryLabel({ name: position.name, value, option })}`;
+  const runId = `${lesson.id}@${tryLabel({ value, option })}`;
   return {
     ...newRun(repository, { ...scenarioRun(lesson).run, runId, config: track.config }, track),
     playhead: checkFrame(track, position.frame ?? point.frame, 'at'),
@@ -74,11 +70,11 @@ export async function tryRun(
 /** Computes one more point of a Try it's chart. With one run for each request, a move of the slider waits for one run at most. */
 export async function tryChart(
   { scenarios }: RunContext,
-  { scenarioId, name, option }: { scenarioId: string; name: TryName; option: string | null },
+  { scenarioId, option }: { scenarioId: string; option: string | null },
 ) {
   const lesson = await scenarios.find(scenarioId);
   if (lesson === null) throw notFound('scenario', scenarioId);
-  const { sweep, narrated } = await sweepOf(lesson, name);
+  const { sweep, narrated } = await sweepOf(lesson);
   const chart = await sweep.extend(option, ({ point, track }) => {
     // Drawing a frame's messages takes another replay. The track caches it, so it is done now, before the slider gets here.
     const script = narrationOf({ ...narrated, point, track }).scriptFor(track);

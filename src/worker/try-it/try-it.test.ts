@@ -3,7 +3,6 @@ import scenario from '#content/course/follower-leaves-the-isr.md';
 import { defined } from '#core/testing/defined';
 import { writeLesson } from '#files/lesson-format';
 import { readAs } from '#files/read-file';
-import { without } from '#lessons/edit';
 import type { TryIt } from '#lessons/try-it/try-it';
 import { outcomeText } from '#lessons/try-it/words';
 import { openTab } from '../testing/worlds';
@@ -18,12 +17,9 @@ const withSlider = (change: Partial<TryIt['slider']>): TryIt => ({
 const read = (tryIt: TryIt) =>
   readAs('lesson', { text: writeLesson({ ...scenario, tryIt }), name: null });
 
-test('a lesson file keeps its Try it, with up to 200 values, under a version that older releases reject', () => {
+test('a lesson file keeps its Try it, with up to 200 values', () => {
   const tryIt = withSlider({ from: 100, to: 20_000, step: 100 });
   expect(read(tryIt).tryIt).toEqual(tryIt);
-  // A question's feedback would need a later version.
-  const steps = scenario.steps.map((step) => without(step, 'question'));
-  expect(writeLesson({ ...scenario, steps })).toContain('isrscope-lesson/3');
 });
 
 test.each<[Partial<TryIt['slider']>, string]>([
@@ -73,7 +69,7 @@ test('a move overtakes a point of the chart that was requested before it', async
   const tab = openTab({ scenarios: [{ ...scenario, tryIt: withSlider({ to: 9_000 }) }] });
   const scenarioId = scenario.id;
   const [{ chart }] = await Promise.all([
-    tab.ask({ type: 'tryChart', scenarioId, name: 'try', option: '10000' }),
+    tab.ask({ type: 'tryChart', scenarioId, option: '10000' }),
     tab.ask({ type: 'openScenario', scenarioId, at: 'try-9000-10000' }),
   ]);
   expect(chart.series[0]?.points.flatMap((point, at) => (point ? at + 1 : []))).toEqual([1, 9]);

@@ -1,30 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import type { KafkaSettings } from '#models/kafka/config-schema';
 import type { Command } from '#core/command';
-import { KAFKA_4_4 } from '#models/kafka/defaults';
+import { kafkaDefaults } from '#models/kafka/defaults';
 import { scriptedTrack } from '#engine/testing/scripted';
 import { checkCommand, checkConfig } from './check-input';
 import { checkGrowth } from './growth-limits';
 
 const KAFKA: KafkaSettings = {
-  replicas: [1, 2, 3],
-  uncleanLeaderElection: false,
-  replicaFetchWaitMaxMs: 500,
-  replicaFetchBackoffMs: 1000,
-  replicaSocketTimeoutMs: 30_000,
-  brokerSessionTimeoutMs: 9000,
-  brokerHeartbeatIntervalMs: 2000,
-  highWatermarkCheckpointIntervalMs: 5000,
-  requestTimeoutMs: 30_000,
+  ...kafkaDefaults([1, 2, 3]),
   commitMs: 1,
   linkMs: 1,
   metadataMs: [1, 2, 3],
   startMs: 100,
   recoveryMs: 100,
-  jitterMs: 0,
-  seed: 1,
-  showRoutine: false,
-  behaviour: KAFKA_4_4,
 };
 const CONFIG = {
   brokers: [1, 2, 3],

@@ -15,6 +15,7 @@ interface Replayable {
 }
 
 const ACKS = ['all', '1', '0'];
+const SWITCH = ['false', 'true'];
 export const CLIENT_SETTING = /^(producer|consumer)\.(.+)$/;
 
 export function cannotCompare(reason: string): Rejection {
@@ -35,7 +36,7 @@ export function withSettings(run: Replayable, changes: SettingChanges): Replayab
     const field = fields.find((each) => each.name === name);
     if (role !== undefined) changed = withClientSetting(changed, role, { [setting]: value });
     else if (name === 'acks') changed = withAcks(changed, value);
-    else if (field === undefined) throw cannotCompare(t().unknownSetting(name));
+    else if (field === undefined) changed = withSwitch(changed, name, value);
     else {
       const choices = field.choices.map((choice) => choice.value);
       if (choices.length > 0 && !choices.includes(value)) {
@@ -80,6 +81,16 @@ export function invalidSetting(
   const fields = configFormOf(run.modelId).fields(run.config);
   const label = fields.find((field) => name.startsWith(field.name))?.label ?? name;
   return cannotCompare(t().invalidValue(label, problem.reason.replace(/[.。]$/, '')));
+}
+
+/** Sets one of the model's own switches, which the form does not offer but a Try it or a URL can name. */
+function withSwitch(run: Replayable, name: string, value: string): Replayable {
+  const { config } = run;
+  const field = /^kafka\.(\w+)$/.exec(name)?.[1] ?? '';
+  if (!('kafka' in config) || typeof Reflect.get(config.kafka, field) !== 'boolean')
+    throw cannotCompare(t().unknownSetting(name));
+  if (!SWITCH.includes(value)) throw cannotCompare(t().unknownChoice(value, field, series(SWITCH)));
+  return { ...run, config: { ...config, kafka: { ...config.kafka, [field]: value === 'true' } } };
 }
 
 function withAcks(run: Replayable, acks: string): Replayable {

@@ -4,7 +4,7 @@ import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import type { TrackHandle } from '#engine/track-handle';
 import { modelOf } from '#models/index';
-import { newRunSettings } from '#models/kafka/defaults';
+import { kafkaDefaults } from '#models/kafka/defaults';
 import { loadModel, openTrack } from '#models/load';
 import { CannotVary, vary, type Variation } from '.';
 import { faultsOf } from './faults';
@@ -15,7 +15,7 @@ const crash = (node: number): Command => ({ type: 'crash', node });
 const start = (node: number): Command => ({ type: 'start', node });
 const CONFIG = {
   ...modelOf('kafka').defaultConfig,
-  kafka: { ...newRunSettings([1, 2, 3]), zones: ['a', 'b', 'c'], logDirs: [1, 1, 2] },
+  kafka: { ...kafkaDefaults([1, 2, 3]), zones: ['a', 'b', 'c'], logDirs: [1, 1, 2] },
 };
 
 async function runOf(...commands: readonly Command[]): Promise<TrackHandle> {

@@ -32,7 +32,7 @@ export async function whatIfRun(
   const { setting } = asked;
   if (setting !== undefined && !otherSettingsOf(origin.track).includes(setting))
     throw notPossible();
-  const lesson = scenarios.cached(origin.run.scenarioId);
+  const lesson = scenarios.cachedOf(origin);
   const shared = sharedCommands(lesson, origin.track);
   const script =
     origin.narration?.scriptFor(origin.track) ?? scriptOf(lesson, origin.track, shared);

@@ -2,7 +2,7 @@
 import { pageTools } from '../../run/page-tool';
 import type { WorkKind } from '../../run/work-kind';
 import { ANSWERS_KEY, GOALS_KEY, PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
-import { mergeOf } from '../../ui/saved-work/migration';
+import { mergeOf } from '../../ui/saved-work/merge';
 import { fieldsOf } from '../../ui/saved-work/parse';
 import t from '#texts/all-work';
 
@@ -16,7 +16,6 @@ const words = {
   itemsOf: (text: string) => text.split(' '),
 };
 
-/** Two browsers combine these as two releases do. */
 function kindAt(key: string): Pick<WorkKind, 'keys' | 'combine'> {
   const combine = mergeOf(key);
   return { keys: new RegExp(`^${key}$`), ...(combine && { combine }) };

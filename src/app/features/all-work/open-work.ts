@@ -3,6 +3,7 @@ import files from '#texts/files';
 import type { Source } from '#files/read-file';
 import type { WorkEntry } from '#files/work-format';
 import { mergeDocuments, mergeRecord, renaming, type Merged } from '#files/work-merge';
+import { upgradeSavedEntry } from '#migrations/saved-work';
 import type { MergedWork } from '#worker/protocol/work';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
@@ -38,7 +39,8 @@ export async function openWork(
   { text, name }: Source,
   work = savedWork,
 ): Promise<OpenedWork> {
-  const { entries } = await worker.request({ type: 'readWork', text, name });
+  const file = await worker.request({ type: 'readWork', text, name });
+  const entries = file.entries.map(upgradeSavedEntry);
   const talks = entries.filter(({ key }) => key.startsWith(PLAYLIST_START));
   const records = entries.filter(({ key }) => kindOf(key, kinds) !== undefined);
   const reader = new Talks();

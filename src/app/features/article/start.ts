@@ -30,8 +30,8 @@ export async function start(scenarioId: string): Promise<void> {
       player.stop();
       void session.close();
     });
-    const { from, try: tryName = TRY_LABEL } = figure.dataset;
-    const isOpen = await open(context, scenarioId, from === undefined ? tryName : Number(from));
+    const { from } = figure.dataset;
+    const isOpen = await open(context, scenarioId, from === undefined ? TRY_LABEL : Number(from));
     const target = figure.querySelector('[data-live]');
     if (signal.aborted || target === null) return;
     if (!isOpen) {

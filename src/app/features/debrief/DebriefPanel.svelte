@@ -19,7 +19,7 @@
   let isUnfolded = $state(false);
   const account = $derived(report?.account ?? null);
   const remedy = $derived(report?.remedy ?? null);
-  const showsRemedy = $derived(remedy !== null && (isUnfolded || remedy.isRealKafka === true));
+  const showsRemedy = $derived(remedy !== null && isUnfolded);
   const isBusy = $derived(report?.isDone !== true && !hasFailed);
 
   /** Keeps the worker's replays going while the debrief is open. New frames come with another language, and so do its words. */

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { withQuestion } from '#lessons/edit';
-  import { feedbackOf } from '#lessons/grading';
   import { CHOICES_MAX, LESSON_TEXT_MAX } from '#lessons/lesson-limits';
   import type { ProbeValue, Question } from '#lessons/scenario';
   import ChoicePicker from './ChoicePicker.svelte';
@@ -24,7 +23,6 @@
     );
   }
 
-  /** The typed sentence replaces an `ifOnly`, whose whole sentence can be longer than the limit. */
   function typeFeedback(index: number, typed: string): void {
     const feedback = typed.slice(0, LESSON_TEXT_MAX);
     const choices = question.choices.map((choice, at) => {
@@ -72,7 +70,7 @@
             aria-label={t().feedbackLabel(label)}
             placeholder={t().feedbackPlaceholder}
             maxlength={LESSON_TEXT_MAX}
-            bind:value={() => feedbackOf(choice) ?? '', typeFeedback.bind(null, index)}
+            bind:value={() => choice.feedback ?? '', typeFeedback.bind(null, index)}
           />
           {#if question.choices.length > CHOICES_MIN}
             <button

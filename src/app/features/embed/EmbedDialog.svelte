@@ -80,7 +80,7 @@
   const offered = $derived({
     questions: run.questions.length > 0 && parts.includes('sentence') && !parts.includes('panel'),
     tryIt:
-      run.tryNames.length > 0 &&
+      run.hasTryIt &&
       !run.isOwn &&
       !isProjected &&
       parts.includes('sentence') &&

@@ -2,6 +2,7 @@ import type { Problem } from './host-message';
 import t from '#texts/embed';
 import { LANGUAGE_CODES, languageOfTag, type Language } from '#i18n/languages';
 import { plainQuery } from '#input/link';
+import { upgradeLabel } from '#migrations/renamed';
 import {
   readRoute,
   scenarioHash,
@@ -122,7 +123,7 @@ export function parseEmbedUrl(search: string, hash: string): EmbedUrl {
   const theme = reading.oneOf('theme', THEMES) ?? 'system';
   const language = reading.language();
   const at = reading.place();
-  const [from, to] = [reading.text('from'), reading.text('to')];
+  const ends = [reading.text('from'), reading.text('to')];
   const isProjected = reading.oneOf('projector', SWITCH) === '1';
   const hasClicker = reading.oneOf('clicker', SWITCH) === '1';
   const view = reading.oneOf('view', VIEWS);
@@ -135,6 +136,9 @@ export function parseEmbedUrl(search: string, hash: string): EmbedUrl {
   const stores = reading.oneOf('store', SWITCH) === '1';
   const link = readRoute(hash);
   const place = placeOf(link, at, reading);
+  const [from = null, to = null] = ends.map(
+    (end) => end && upgradeLabel(place?.scenarioId ?? '', end),
+  );
   const { problems } = reading;
   const read = { parts, theme, language, autoplay, origin, stores, problems };
   const scene = { from, to, isProjected, hasClicker };
@@ -197,7 +201,7 @@ function placeOf(
     const place = {
       modelId,
       scenarioId,
-      at: at ?? route.at,
+      at: typeof at === 'string' ? upgradeLabel(scenarioId, at) : (at ?? route.at),
       ...(partition !== null && { partition }),
     };
     return at === null && otherPositions.length > 0 ? { ...place, otherPositions } : place;

@@ -1,6 +1,6 @@
 import { CHAPTER_LESSONS } from '#content/chapter';
 import { COURSE_PARTS, partOf, type CoursePart } from '#content/course/order';
-import type { TryName } from '#input/try-position';
+import { TRY_LABEL } from '#input/try-position';
 import { isOwnLessonId, isUserLessonId } from '#lessons/user-lesson';
 import type { ConclusionInfo, ExerciseSummary } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
@@ -11,8 +11,6 @@ import t from '#texts/lesson-ending';
 /** What follows the last step of a lesson: its Try it, the takeaway, the challenge, and then the next lesson. */
 export class LessonEnding {
   private wantsTakeaway = $state(false);
-  /** The Try it that the learner has left last, so that Back returns to the same one. */
-  private left: { scenarioId: string; name: TryName } | null = null;
 
   readonly conclusion: ConclusionInfo | null = $derived.by(
     () => this.context.session.run?.conclusion ?? null,
@@ -79,7 +77,7 @@ export class LessonEnding {
     const { run } = this.context.session;
     if (run?.tryIt) return { label: t().backButton, perform: () => void this.openLastStep(false) };
     if (this.part === null) return undefined;
-    if (this.part === 'takeaway' && run?.tryNames.length)
+    if (this.part === 'takeaway' && run?.hasTryIt === true)
       return { label: t().backButton, perform: this.openTryIt };
     if (this.part === 'challenge' && this.context.session.run?.isOwn === true) {
       return { label: t().tryAgainButton, perform: this.startChallenge };
@@ -122,7 +120,8 @@ export class LessonEnding {
         perform: () => void this.openLastStep(true),
       };
     if (!this.atLastStep) return undefined;
-    if (run?.tryNames.length) return { label: t().tryIt, isPrimary: true, perform: this.openTryIt };
+    if (run?.hasTryIt === true)
+      return { label: t().tryIt, isPrimary: true, perform: this.openTryIt };
     if (this.conclusion === null) return undefined;
     return { label: t().nextButton, isPrimary: true, perform: this.showTakeaway };
   }
@@ -148,16 +147,13 @@ export class LessonEnding {
 
   private readonly openTryIt = (): void => {
     const { session, runs } = this.context;
-    const scenarioId = session.run?.scenarioId ?? '';
-    const isReturn = this.left?.scenarioId === scenarioId;
-    runs.openScenario(scenarioId, isReturn ? this.left?.name : session.run?.tryNames.at(-1));
+    runs.openScenario(session.run?.scenarioId ?? '', TRY_LABEL);
   };
 
   private async openLastStep(wantsTakeaway: boolean): Promise<void> {
     const { session, player } = this.context;
     const { scenarioId, tryIt } = session.run ?? {};
     if (!scenarioId || !tryIt) return;
-    this.left = { scenarioId, name: tryIt.name };
     player.stop();
     const onshown = (): void => {
       // Commands without a caption can follow the last step.

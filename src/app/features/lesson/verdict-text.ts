@@ -1,4 +1,4 @@
-import { feedbackOf, labelOf } from '#lessons/grading';
+import { labelOf } from '#lessons/grading';
 import { sameValue } from '#lessons/probe';
 import type { ProbeValue } from '#lessons/scenario';
 import type { QuestionInfo } from '#worker/protocol/index';
@@ -16,7 +16,7 @@ export function verdictText(
   return {
     isRight,
     headline: (isRight ? t().correct : t().incorrect)(named(guess)),
-    reason: (isRight ? null : feedbackOf(choices[choice] ?? {})) ?? '',
+    reason: (isRight ? null : choices[choice]?.feedback) ?? '',
     correction: isRight ? '' : t().answer(named(choices[right]?.answer ?? '')),
   };
 }

@@ -12,6 +12,7 @@ import { commandNumberOfLabel } from '#lessons/check';
 import type { Scenario } from '#lessons/scenario';
 import { kafka } from '#models/kafka/model';
 import { sampled } from '#testing/sweep';
+import { scenarioAt, scenarioOfRun } from '#migrations/scenario-versions';
 import { afterActions, obstacleOf } from '#worker/scenarios/attempt';
 import { conclusionOf } from '#worker/scenarios/conclusion';
 import { verdictOf } from '#worker/scenarios/verdict';
@@ -28,13 +29,14 @@ const solutionOf = (id: string) => guidesOf(id).flatMap(({ moves }) => moves);
 const starts = new Map<string, TrackHandle>();
 
 function startOf(lesson: Scenario): TrackHandle {
-  const known = starts.get(lesson.id);
+  const key = `${lesson.id} ${lesson.version}`;
+  const known = starts.get(key);
   if (known !== undefined) return known;
   const { from } = defined(lesson.conclusion?.challenge);
   const track = openTrackOf(kafka, lesson.config);
   const steps = from === undefined ? undefined : commandNumberOfLabel(lesson)(from);
   for (const { command } of lesson.steps.slice(0, steps)) track.perform(command);
-  starts.set(lesson.id, track);
+  starts.set(key, track);
   return track;
 }
 
@@ -177,12 +179,12 @@ test.each<[string, Command[]]>([
   ],
 ])('release 0.3’s solution of %s stays solved, but solves no new attempt', (id, moves) => {
   const lesson = lessonOf(id);
-  const stored = play(lesson);
+  const stored = play(scenarioAt(lesson, 2, []));
   for (const move of moves) {
     stored.perform(move);
     stored.perform({ type: 'runUntil', until: { kind: 'settled' }, limitMs: 120_000 });
   }
-  expect(conclusionOf(lesson, stored)).toMatchObject({
+  expect(conclusionOf(scenarioOfRun(lesson, stored), stored)).toMatchObject({
     solvedAt: expect.any(Number) as number,
     success: expect.stringContaining('earlier version') as string,
   });

@@ -2,7 +2,6 @@
   import { isFigureLesson } from '#content/essay/figure-lessons';
   import { essayPath } from '#input/article-path';
   import { slideUrl } from '#files/slide-link';
-  import { linkNameOf } from '#input/scenario-aliases';
   import { isUserLessonId } from '#lessons/user-lesson';
   import SlideLink from '#present/SlideLink.svelte';
   import type { RunInfo } from '#worker/protocol/index';
@@ -20,7 +19,7 @@
         const url =
           scenarioId === null || isUserLessonId(scenarioId)
             ? null
-            : slideUrl(`#/${modelId}/${linkNameOf(scenarioId)}`, pageUrl());
+            : slideUrl(`#/${modelId}/${scenarioId}`, pageUrl());
         return url === null ? [] : [[url, title] as const];
       }),
     ),

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import blocks from 'virtual:fidelity';
 import { nonStandardWording } from '#i18n/testing/dialect';
-import { scenarioIdOf } from '#input/scenario-aliases';
 import { lessonStepsOf } from '#lessons/check';
 import { comparisons } from '#content/comparisons/index';
 import { questionGroups } from '#content/questions/index';
@@ -94,7 +93,7 @@ describe('docs/fidelity.md as the page shows it', () => {
       if (second !== '') expect(entries.map(({ id }) => id)).toContain(second);
       return;
     }
-    const scenario = scenarios.find(({ id }) => id === scenarioIdOf(second));
+    const scenario = scenarios.find(({ id }) => id === second);
     expect(scenario?.modelId).toBe(first);
     if (scenario === undefined || label === undefined) return;
     expect(lessonStepsOf(scenario).map(({ step }) => step.label)).toContain(label);

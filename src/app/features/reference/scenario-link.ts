@@ -1,6 +1,5 @@
 import type { Shown } from '#content/questions/entry';
 import { questionGroups } from '#content/questions/index';
-import { scenarioIdOf } from '#input/scenario-aliases';
 import type { Catalogue, ComparisonSummary, ScenarioSummary } from '#worker/protocol/index';
 import { contentTitle } from '../../ui/routes/content-pages';
 import { formatContentRoute, isContentPage } from '../../ui/routes/content-route';
@@ -43,7 +42,7 @@ export function placeLink(known: Known, address: string): PlaceLink {
   const [, first = '', second = '', label = null] = address.split('/');
   const unnamed = { href: address, text: address };
   if (!isContentPage(first)) {
-    return scenarioLink(known.catalogue, { scenarioId: scenarioIdOf(second), label }) ?? unnamed;
+    return scenarioLink(known.catalogue, { scenarioId: second, label }) ?? unnamed;
   }
   if (second === '') return { href: address, text: contentTitle(first) };
   const question = questionGroups

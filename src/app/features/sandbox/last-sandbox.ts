@@ -1,3 +1,4 @@
+import { formerSandboxKey } from '#migrations/saved-work';
 import type { Session } from '../../run/session.svelte';
 import { readSaved } from '../../ui/local-storage';
 
@@ -8,8 +9,7 @@ export async function lastSandboxId(
 ): Promise<string | undefined> {
   let found: string | undefined;
   await session.attempt(async () => {
-    // Releases up to 0.6 keep the id in localStorage.
-    const otherwise = readSaved(`isrscope.last${isCluster ? 'Cluster' : ''}Sandbox`);
+    const otherwise = readSaved(formerSandboxKey(isCluster));
     ({ runId: found } = await session.request({ type: 'lastSandbox', isCluster, otherwise }));
   });
   return found;

@@ -2,9 +2,8 @@ import { partOf } from '#content/course/order';
 import { ONE_MINUTE } from '#content/one-minute';
 import { TRANSLATED_ARTICLES } from '#content/scenarios/order';
 import { chosen } from '#i18n/texts';
-import { stepSection, trySection } from '#input/article-link';
+import { stepSection, TRY_SECTION } from '#input/article-link';
 import { articlePath } from '#input/article-path';
-import { linkNameOf } from '#input/scenario-aliases';
 import { isUserLessonId } from '#lessons/user-lesson';
 import type { RunContext } from '../../run/context';
 
@@ -12,7 +11,7 @@ export function isArticleTranslated(scenarioId: string): boolean {
   return (
     partOf(scenarioId) !== undefined ||
     scenarioId === ONE_MINUTE.scenarioId ||
-    TRANSLATED_ARTICLES.includes(linkNameOf(scenarioId))
+    TRANSLATED_ARTICLES.includes(scenarioId)
   );
 }
 
@@ -27,7 +26,7 @@ export function currentSectionLink({ session, narrative }: RunContext): string |
   const { modelId, scenarioId, isOwn, tryIt } = session.run;
   if (scenarioId === null || isUserLessonId(scenarioId) || isOwn) return null;
   const article = articleOf({ modelId, scenarioId });
-  if (tryIt !== null) return `${article}#${trySection(tryIt.name)}`;
+  if (tryIt !== null) return `${article}#${TRY_SECTION}`;
   const step = narrative.step ?? narrative.reachedStep;
   return step === null ? article : `${article}#${stepSection(step.label)}`;
 }

@@ -1,5 +1,5 @@
 import { translated } from '#i18n/texts';
-import { linkNameOf, scenarioIdOf } from '#input/scenario-aliases';
+import { upgradeScenarioId } from '#migrations/renamed';
 import { isShareCode } from '#input/share-code';
 import { tryLabelAt } from '#input/try-position';
 import { isOwnLessonId } from '#lessons/user-lesson';
@@ -71,10 +71,10 @@ export async function shareComparison(
         if (route.page !== 'compare' || id.includes('=')) return id;
         const portable = await session.request({
           type: 'portableId',
-          id: scenarioIdOf(id),
+          id: upgradeScenarioId(id),
           frame: null,
         });
-        return portable.id === null ? null : linkNameOf(portable.id);
+        return portable.id;
       }),
     );
     if (parts.includes(null)) notify(t().comparisonTooLarge);

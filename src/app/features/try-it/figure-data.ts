@@ -23,10 +23,10 @@ export async function chartedTry(
   signal?: AbortSignal,
 ): Promise<ChartedTry | null> {
   if (tryIt === null || scenarioId === null) return null;
-  const { name, option } = tryIt;
+  const { option } = tryIt;
   for (;;) {
     signal?.throwIfAborted();
-    const { chart } = await session.request({ type: 'tryChart', scenarioId, name, option });
+    const { chart } = await session.request({ type: 'tryChart', scenarioId, option });
     if (chart.isComplete) return { tryIt, chart };
   }
 }

@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import builtCharts from 'virtual:try-charts';
-import { TRY_LABEL, tryLabel } from '#input/try-position';
+import { tryLabel } from '#input/try-position';
 import type { TryChart } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 
@@ -32,14 +32,9 @@ export class TryControls {
     player.stop();
     const timer = setTimeout(() => (this.isLate = true), LATE_MS);
     const scenarioId = session.run?.scenarioId ?? '';
-    const name = session.run?.tryIt?.name ?? TRY_LABEL;
     for (let opened: Position | null = null; opened !== this.wanted;) {
       opened = this.wanted;
-      const opening = session.open({
-        type: 'openScenario',
-        scenarioId,
-        at: tryLabel({ ...opened, name }),
-      });
+      const opening = session.open({ type: 'openScenario', scenarioId, at: tryLabel(opened) });
       const { departures } = session;
       if (!(await opening) || departures !== session.departures) break;
     }
@@ -65,8 +60,8 @@ export class TryControls {
     discovery.chart = built ?? null;
     await session.attempt(async () => {
       for (;;) {
-        const { name = TRY_LABEL, option = null } = session.run?.tryIt ?? {};
-        const { chart } = await session.request({ type: 'tryChart', scenarioId, name, option });
+        const option = session.run?.tryIt?.option ?? null;
+        const { chart } = await session.request({ type: 'tryChart', scenarioId, option });
         if (signal.aborted) return;
         discovery.chart = built ?? chart;
         if (chart.isComplete) return;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { TRY_LABEL } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
   import t from '#texts/embed';
   import { getRunContext } from '../../run/context';
@@ -16,7 +17,7 @@
   const isTryItNext = $derived(
     !hasStepsLeft &&
       run.tryIt === null &&
-      run.tryNames.length > 0 &&
+      run.hasTryIt &&
       !run.isOwn &&
       embedding.offersTryIt &&
       embedding.has('stage'),
@@ -29,7 +30,7 @@
 
   function next(): void {
     if (hasStepsLeft) player.playToNextStop();
-    else if (isTryItNext) void embedding.switchTo(embedding.tryName);
+    else if (isTryItNext) void embedding.switchTo(TRY_LABEL);
   }
 </script>
 

@@ -7,7 +7,8 @@ import {
 import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from '../../features/embed/error-reasons';
 import t from '#texts/embed';
 import type { Language } from '#i18n/languages';
-import { readTryPosition, tryLabelAt, TRY_LABEL, type TryName } from '#input/try-position';
+import { readTryPosition, tryLabelAt } from '#input/try-position';
+import { upgradeLabel } from '#migrations/renamed';
 import type { FrameSentence, RunInfo, StepInfo } from '#worker/protocol/index';
 import type { Guess } from '../../run/predictions.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
@@ -53,8 +54,6 @@ export class Embedding {
   isLoading = $state(true);
   /** Whether Next leads from the last step to the Try it. A reader who has been there can always return. */
   offersTryIt = $state(false);
-  /** The Try it to which Next leads. A host's own text can describe the released one, so only a visit changes this. */
-  tryName: TryName = TRY_LABEL;
   /** The id or the share code in the URL that is open. */
   private openId = $state('');
   private readonly host: Host;
@@ -228,7 +227,6 @@ export class Embedding {
     this.isLoading = true;
     const onshown = (): void => {
       this.offersTryIt = true;
-      this.tryName = session.run?.tryIt?.name ?? this.tryName;
       this.reportedFrame = null;
     };
     const isOpen = await session.open(
@@ -272,7 +270,6 @@ export class Embedding {
     if (run === null) return false;
     if (result.opened) {
       this.offersTryIt = this.given.offersTryIt;
-      this.tryName = run.tryIt?.name ?? TRY_LABEL;
       this.lessonSteps = run.tryIt === null ? labelledIn(run).map(({ label }) => label) : [];
       this.reportedFrame = this.reportedStep = this.reportedEnds = null;
       this.host.tell({
@@ -371,24 +368,22 @@ export class Embedding {
     }
   }
 
-  private seek(to: number | string): void {
+  private seek(target: number | string): void {
     const { run, lastFrame } = this.context.session;
-    if (typeof to === 'number') {
-      if (to <= lastFrame) this.context.player.seek(to);
-      else this.reject({ field: 'frame', reason: noSuchFrame(to, lastFrame) });
+    if (typeof target === 'number') {
+      if (target <= lastFrame) this.context.player.seek(target);
+      else this.reject({ field: 'frame', reason: noSuchFrame(target, lastFrame) });
       return;
     }
     if (run === null) return;
+    const to = upgradeLabel(run.scenarioId ?? '', target);
     const step = labelledIn(run).find(({ label }) => label === to);
     const isInTryIt = run.tryIt !== null;
     // A Try it's own steps may have the labels of the lesson's. The host means those that it was told of.
     const isOnScreen = step !== undefined && !(isInTryIt && this.lessonSteps.includes(to));
     const missing = { field: 'beat', reason: noSuchStep(to, run.scenarioId ?? '') };
     if (isOnScreen) this.context.player.seek(step.frame);
-    else if (
-      isInTryIt ||
-      (!run.isOwn && run.tryNames.some((name) => name === readTryPosition(to)?.name))
-    ) {
+    else if (isInTryIt || (!run.isOwn && run.hasTryIt && readTryPosition(to) !== null)) {
       void this.switchTo(to).then((isOpen) => {
         if (!isOpen) this.reject(missing);
       });

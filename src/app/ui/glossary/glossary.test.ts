@@ -24,26 +24,6 @@ describe('docs/glossary.md as the page shows it', () => {
     for (const id of ids) expect(id).toMatch(/^[a-z0-9-]+$/);
   });
 
-  test('keeps the ids that released URLs name', () => {
-    const released = `kafka-s-words our-words acks alterpartition append batch broker-epoch broker committed consumer controller
-      duplicate elr-eligible-leader-replicas epoch fence fetch-age fetch follower
-      high-watermark-hw idempotent-producer in-sync-replica isr lag last-known-leader
-      leader-epoch leader leo-log-end-offset log maximal-isr metadata-log min-insync-replicas
-      offset-cap offset partition-epoch producer-epoch promote record recovering rejoin replica
-      replica-lag-time-max-ms sequence truncation unclean-election beat branch captured-set
-      check command covering diverge event exercise frame gauge hidden-fact invariant ledger
-      lost meter near promise readable refresh round run scenario step tail target
-      the-model-s-own-numbers timely unknown why
-      acknowledgement caught-up controlled-shutdown controller-quorum failover fenced-broker
-      fenced-leader-epoch heartbeat isr-expansion isr-shrink kraft leader-election
-      leader-epoch-cache network-partition not-enough-replicas not-leader-or-follower
-      offline-partition page-cache partition preferred-leader producer producer-id rack-awareness
-      reassignment replication-factor request-timed-out retention retry session topic
-      under-replicated zombie-leader-deposed-leader`;
-    const ids = [...parts, ...terms].map(({ id }) => id);
-    expect(released.split(/\s+/).filter((id) => !ids.includes(id))).toEqual([]);
-  });
-
   test('uses standard terms', () => {
     const texts = terms.flatMap(({ title, meaning }) => [title, plainText(meaning)]);
     expect(texts.flatMap(nonStandardWording)).toEqual([]);

@@ -23,32 +23,10 @@ export type Marked = string | { readonly text: string; readonly id: string };
  * where one reads.
  */
 const PLAIN: ReadonlySet<string> = new Set(
-  'append beat branch broker check command epoch event exercise frame log lost near partition producer record replica retry round run scenario step tail target timely unknown why'.split(
+  'append branch broker check command epoch event exercise fetch-round-round fetch-time-condition frame lesson-step log lost offset-lag-condition partition producer record replica retry run scenario step tail target unknown why'.split(
     ' ',
   ),
 );
-
-/** Ids that released URLs use, by the id that the heading or term would otherwise get. */
-const RELEASED_IDS: Readonly<Record<string, string>> = {
-  'kafka-terms': 'kafka-s-words',
-  'isrscope-terms': 'our-words',
-  'fence-fencing': 'fence',
-  'idempotent-producer-idempotence': 'idempotent-producer',
-  'offset-lag-limit': 'offset-cap',
-  'sequence-sequence-number': 'sequence',
-  'truncation-truncate': 'truncation',
-  'unclean-leader-election-unclean-election': 'unclean-election',
-  'fetch-round-round': 'round',
-  'fetch-time-condition': 'timely',
-  'high-watermark-condition': 'covering',
-  'lesson-step': 'beat',
-  'model-only-metric': 'the-model-s-own-numbers',
-  'offset-lag-condition': 'near',
-  'produce-request': 'promise',
-  'request-history': 'ledger',
-};
-
-const stableId = (id: string): string => RELEASED_IDS[id] ?? id;
 
 /** The entries of docs/glossary.md, by heading. Throws for a line without a term. */
 export function glossaryParts(document: Document): readonly TermPart[] {
@@ -56,7 +34,7 @@ export function glossaryParts(document: Document): readonly TermPart[] {
     const list = document[at + 1];
     if (block.kind !== 'heading' || list?.kind !== 'list') return [];
     const terms = list.items.map(termOf);
-    return [{ id: stableId(block.id), title: plainText(block.text), terms }];
+    return [{ id: block.id, title: plainText(block.text), terms }];
   });
 }
 
@@ -74,7 +52,7 @@ function termOf([head, colon, ...rest]: readonly Inline[]): Term {
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '');
   return {
-    id: stableId(id),
+    id,
     title: head.text,
     names,
     meaning: [colon.replace(/^(?:: |：)/, ''), ...rest],

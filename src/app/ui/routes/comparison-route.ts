@@ -1,4 +1,4 @@
-import { linkNameOf, scenarioIdOf } from '#input/scenario-aliases';
+import { upgradeScenarioId } from '#migrations/renamed';
 import type { ComparisonSource, RunInfo, SettingChanges } from '#worker/protocol/index';
 import { formatContentRoute, type ContentRoute } from './content-route';
 
@@ -6,7 +6,7 @@ import { formatContentRoute, type ContentRoute } from './content-route';
 export function sourceOf({ page, id }: Pick<ContentRoute, 'page' | 'id'>): ComparisonSource | null {
   if (page === 'kips' || page === 'versus') return id === null ? null : { kind: page, id };
   if (page !== 'compare') return null;
-  const [run = '', ...parts] = (id ?? '').split('~').map(scenarioIdOf);
+  const [run = '', ...parts] = (id ?? '').split('~').map(upgradeScenarioId);
   if (!parts.some((part) => part.includes('=')))
     return { kind: 'runs', run, other: parts.join('~') };
   const changes = parts.map((part) => {
@@ -27,7 +27,7 @@ export function comparisonHash(run: ComparableRun, other: string | SettingChange
       : Object.entries(other).map(([name, value]) => `${name}=${value.replaceAll(/\s/g, '')}`);
   // A scenario's id works in every browser.
   const base = run.isOwn || run.tryIt ? run.runId : (run.scenarioId ?? run.runId);
-  const id = [base, ...parts].map(linkNameOf).join('~');
+  const id = [base, ...parts].join('~');
   return formatContentRoute({ page: 'compare', id, at: null });
 }
 

@@ -1,5 +1,5 @@
 import { displayQuery, PARTITION, readHash } from '#input/link';
-import { linkNameOf, scenarioIdOf } from '#input/scenario-aliases';
+import { upgradeLabel, upgradeScenarioId } from '#migrations/renamed';
 import { isShareCode } from '#input/share-code';
 import { carriesSettings } from '#input/tool';
 import { tryLabelAt } from '#input/try-position';
@@ -26,9 +26,8 @@ export type Route =
   | { readonly kind: 'sandbox'; readonly isCluster?: true }
   /**
    * `#/kafka/slow-follower`, `#/kafka/slow-follower/38`, `#/kafka/slow-follower/before`: A scenario by model and id,
-   * optionally at a frame (from 0) or a step's label. An alias or a share code can take the place of the id. `try` opens
-   * its Try it, `try-20000-all` also sets the slider and the switch, and `~37` after either names a frame. Where a
-   * lesson has a second Try it, `try2` opens that one in the same ways.
+   * optionally at a frame (from 0) or a step's label. A former id or a share code can take the place of the id. `try` opens
+   * its Try it, `try-20000-all` also sets the slider and the switch, and `~37` after either names a frame.
    */
   | {
       readonly kind: 'scenario';
@@ -94,8 +93,11 @@ export function parseRoute(hash: string): Route {
   if (!NAME.test(model)) return { kind: 'wrong', field: 'model', reason: t().invalidName(model) };
   if (!NAME.test(name) && !isShareCode(name))
     return { kind: 'wrong', field: 'scenario', reason: t().invalidName(name) };
-  if (model !== 'run')
-    return { kind: 'scenario', modelId: model, scenarioId: scenarioIdOf(name), at };
+  if (model !== 'run') {
+    const scenarioId = upgradeScenarioId(name);
+    const position = typeof at === 'string' ? upgradeLabel(scenarioId, at) : at;
+    return { kind: 'scenario', modelId: model, scenarioId, at: position };
+  }
   if (typeof at === 'string')
     return { kind: 'wrong', field: 'frame', reason: t().invalidFrame(at) };
   return { kind: 'run', runId: name, frame: at };
@@ -139,7 +141,7 @@ export function scenarioHash(place: {
   scenarioId: string;
   at: number | string | null;
 }): string {
-  return hashOf([place.modelId, linkNameOf(place.scenarioId), place.at]);
+  return hashOf([place.modelId, place.scenarioId, place.at]);
 }
 
 function hashOf(parts: readonly (number | string | null)[]): string {

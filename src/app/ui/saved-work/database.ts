@@ -11,14 +11,11 @@ export type Texts = Map<string, string>;
 export type Change = (text: string | null) => string | null;
 
 /**
- * Reads the texts whose keys begin with one of `starts`, and stores what `edit` does to them, in one transaction.
+ * Reads the texts whose keys begin with `start`, and stores what `edit` does to them, in one transaction.
  * Resolves with those texts once they are on the disk. Each call has its own connection, because Safari closes idle ones
  * without notice.
  */
-export async function transact(
-  edit?: (texts: Texts) => void,
-  starts: readonly string[] = [''],
-): Promise<Texts> {
+export async function transact(edit?: (texts: Texts) => void, start = ''): Promise<Texts> {
   const opening = indexedDB.open(DATABASE);
   opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
   const database = await promisifyRequest(opening);
@@ -42,15 +39,12 @@ export async function transact(
   };
   addEventListener('pagehide', onhide);
   try {
-    const before: Texts = new Map();
-    for (const start of starts) {
-      const range = IDBKeyRange.bound(start, `${start}\uffff`);
-      const [keys, texts] = await Promise.all([
-        promisifyRequest(store.getAllKeys(range) as IDBRequest<string[]>),
-        promisifyRequest(store.getAll(range) as IDBRequest<string[]>),
-      ]);
-      for (const [index, key] of keys.entries()) before.set(key, texts[index] ?? '');
-    }
+    const range = IDBKeyRange.bound(start, `${start}\uffff`);
+    const [keys, texts] = await Promise.all([
+      promisifyRequest(store.getAllKeys(range) as IDBRequest<string[]>),
+      promisifyRequest(store.getAll(range) as IDBRequest<string[]>),
+    ]);
+    const before: Texts = new Map(keys.map((key, index) => [key, texts[index] ?? '']));
     const after = new Map(before);
     edit?.(after);
     for (const key of changedKeys(before, after)) {

@@ -1,9 +1,10 @@
 /** A page that closes cannot wait for a transaction, so it leaves its last changes in localStorage for the next page. */
 import * as v from 'valibot';
 import { shortHash } from '#core/short-hash';
+import { upgradeSavedEntry } from '#migrations/saved-work';
 import { readSaved, removeSaved, savedNames, writeSaved } from '../local-storage';
 import type { Change } from './database';
-import { mergeOf } from './migration';
+import { mergeOf } from './merge';
 import { parseSaved } from './parse';
 
 const START = 'isrscope.uncommitted ';
@@ -27,12 +28,15 @@ export function handOver(key: string, stored: string | null, changes: readonly C
 /** `update` returns whether its result is stored. Until then, the entry stays. */
 export function takeOver(update: (key: string, change: Change) => boolean): void {
   for (const name of savedNames(START)) {
-    const key = name.slice(START.length);
     const left = parseSaved(readSaved(name), schema);
+    const { key, text: last } = upgradeSavedEntry({
+      key: name.slice(START.length),
+      text: left?.text ?? '',
+    });
     const isStored = update(key, (text) => {
-      if (left?.replaces.includes(shortHash(text ?? '')) === true) return left.text;
+      if (left?.replaces.includes(shortHash(text ?? '')) === true) return left.text && last;
       // Other work takes precedence, except over a solution.
-      return left?.text && text !== null ? (mergeOf(key)?.(left.text, text) ?? text) : text;
+      return last && text !== null ? (mergeOf(key)?.(last, text) ?? text) : text;
     });
     if (isStored) removeSaved(name);
   }

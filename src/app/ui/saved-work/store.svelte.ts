@@ -6,7 +6,7 @@ import { requestPersistentStorage } from '../persistent-storage';
 import { changedKeys, setText, transact, type Change, type Texts } from './database';
 import { handOver, takeOver } from './handover';
 import { ANSWERS_KEY, PROGRESS_KEY, STEPS_START } from './keys';
-import { isWorkKey, migrate, migrateAll, noteCopiedPlaylists, startsFor } from './migration';
+import { upgradePreferences, upgradeWork } from './upgrade';
 
 /** After this long, the page stops waiting for a transaction and says that work is not saved. */
 export const STORAGE_TIMEOUT_MS = 5_000;
@@ -25,14 +25,16 @@ export class SavedWork {
   private readonly stored = new SvelteMap<string, string>();
   private readonly uncommitted = new SvelteMap<string, readonly Change[]>();
   private readonly failed = new SvelteSet<string>();
+  /** Whether the database is known to hold what `upgradeWork` makes of it. */
+  private isUpgraded = false;
   private channel: BroadcastChannel | null = null;
   private queue = Promise.resolve();
   private waiting: (() => void)[] = [];
 
   open(): void {
+    upgradePreferences();
     this.channel = openChannel('isrscope-work');
     if (this.channel !== null) this.channel.onmessage = this.onMessage;
-    addEventListener('storage', this.onStorage);
     addEventListener('pagehide', this.onPageHide);
     addEventListener('pageshow', this.onPageShow);
     this.isLoading = true;
@@ -41,7 +43,6 @@ export class SavedWork {
 
   /** Forgets everything that is in memory. */
   async close(): Promise<void> {
-    removeEventListener('storage', this.onStorage);
     removeEventListener('pagehide', this.onPageHide);
     removeEventListener('pageshow', this.onPageShow);
     this.channel?.close();
@@ -101,7 +102,7 @@ export class SavedWork {
       this.enqueue(async () => {
         let result: Result | null = null;
         const saved = await transact((texts) => {
-          migrateAll(texts);
+          upgradeWork(texts);
           result = edit(texts);
         }).catch(() => null);
         if (saved !== null) {
@@ -135,14 +136,10 @@ export class SavedWork {
       return;
     }
     this.enqueue(async () => {
-      const found = await transact(undefined, [key]).catch(() => null);
+      const found = await transact(undefined, key).catch(() => null);
       if (found === null) this.refresh();
       else setText(this.stored, key, found.get(key) ?? null);
     });
-  };
-
-  private readonly onStorage = ({ key }: StorageEvent): void => {
-    if (isWorkKey(key ?? '')) this.refresh();
   };
 
   private readonly onPageHide = (): void => {
@@ -162,13 +159,9 @@ export class SavedWork {
       this.isUnreadable = found === null;
       const shown = this.show(found ?? this.stored);
       takeOver(this.adopt);
-      if (found === null) return;
-      try {
-        if (changedKeys(found, shown).length > 0) await transact(migrateAll);
-        noteCopiedPlaylists();
-      } catch {
-        // The originals are still in localStorage, so nothing is at risk.
-      }
+      this.isUpgraded = found !== null && changedKeys(found, shown).length === 0;
+      if (found !== null && !this.isUpgraded)
+        this.isUpgraded = (await transact(upgradeWork).catch(() => null)) !== null;
     });
   };
 
@@ -177,10 +170,10 @@ export class SavedWork {
     return !this.isUnreadable && !this.uncommitted.has(key);
   };
 
-  /** Includes what is only in localStorage so far. */
+  /** Shows the upgraded texts, even if they cannot be stored. */
   private show(found: Texts): Texts {
     const texts = new SvelteMap(found);
-    migrateAll(texts);
+    upgradeWork(texts);
     for (const key of changedKeys(this.stored, texts))
       setText(this.stored, key, texts.get(key) ?? null);
     this.isLoading = false;
@@ -196,15 +189,18 @@ export class SavedWork {
   private async save(key: string): Promise<void> {
     const changes = this.uncommitted.get(key);
     if (changes === undefined) return;
-    const saved = await transact((texts) => {
-      migrate(texts, key);
+    const edit = (texts: Texts): void => {
+      // The changes were made to the upgraded text.
+      if (!this.isUpgraded) upgradeWork(texts);
       setText(texts, key, applied(changes, texts.get(key)));
-    }, startsFor(key)).catch(() => null);
+    };
+    const saved = await transact(edit, this.isUpgraded ? key : '').catch(() => null);
     if (saved === null) {
       this.failed.add(key);
       return;
     }
     setText(this.stored, key, saved.get(key) ?? null);
+    // An imported text must not outlast its deletion in localStorage.
     if (!saved.has(key)) removeSaved(key);
     const later = this.uncommitted.get(key)?.slice(changes.length) ?? [];
     if (later.length > 0) this.uncommitted.set(key, later);

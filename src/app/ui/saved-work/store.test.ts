@@ -1,6 +1,7 @@
 import { promisifyRequest } from 'idb-keyval';
 import { expect, test, vi } from 'vitest';
-import { transact } from './database';
+import { shortHash } from '#core/short-hash';
+import { setText, transact } from './database';
 import { joinWords } from './parse';
 import { STORAGE_TIMEOUT_MS, type SavedWork } from './store.svelte';
 import { abortWritesOf, profileWith } from './testing/tabs';
@@ -121,27 +122,40 @@ test('an original does not undo a change or a deletion', async () => {
   expect(talksIn(await openTab())).toEqual([]);
 });
 
-test('an old tab’s edits and deletion of a talk are followed', async () => {
-  const { openTab, items, send } = profileWith({ [TALK]: 'a' });
+test('localStorage is imported only once', async () => {
+  const { openTab, items } = profileWith({ [TALK]: 'a' });
+  await openTab();
+  Object.assign(items, { [TALK]: 'b', [SOLVED]: 'x' });
   const tab = await openTab();
-  items[TALK] = 'b';
-  send('storage', { key: TALK });
-  await tab.settled();
-  expect(talksIn(tab)).toEqual(['b']);
-  localStorage.removeItem(TALK);
-  expect(talksIn(await openTab())).toEqual([]);
+  expect([talksIn(tab), tab.read(SOLVED)]).toEqual([['a'], null]);
 });
 
-test('a talk that both releases edit is kept twice', async () => {
-  const { openTab, items } = profileWith({ [TALK]: 'a' });
-  await write(await openTab(), TALK, 'new');
-  for (const text of ['old', 'old again']) {
-    items[TALK] = text;
-    expect(talksIn(await openTab())).toEqual(['new', text]);
-  }
-  localStorage.removeItem(TALK);
-  expect(talksIn(await openTab())).toContain('new');
+test('a change after a failed import is stored together with the import', async () => {
+  const { openTab } = profileWith({ [TALK]: 'a', [SOLVED]: 'x' });
+  const full = abortWritesOf(TALK);
+  const tab = await openTab();
+  full.mockRestore();
+  await write(tab, TALK, 'b');
+  const next = await openTab();
+  expect([talksIn(next), next.read(SOLVED)]).toEqual([['b'], 'x']);
 });
+
+test.each([
+  ['a', 'edited', ['edited']],
+  ['a', null, []],
+  ['newer', 'a', ['newer']],
+  ['newer', 'edited', ['edited', 'newer']],
+  ['newer', null, ['newer']],
+])(
+  'after 0.5 has copied the talk “a”, the original “%s” and the copy “%s” give %j',
+  async (original, copy, talks) => {
+    const { openTab } = profileWith({ [TALK]: original });
+    await transact((texts) => {
+      setText(texts.set(`copied ${TALK}`, shortHash('a')), TALK, copy);
+    });
+    expect(talksIn(await openTab())).toEqual(talks);
+  },
+);
 
 test.each([
   [SOLVED, 'a b', 'a c', 'a b c'],
@@ -156,7 +170,7 @@ test.each([
   ['isrscope.drill/1 x', '{"solution":null}', '{"solution":{}}', '{"solution":{}}'],
   ['isrscope.homework/1 x', '{"isSolved":true}', '{"isSolved":false}', '{"isSolved":true}'],
   ['isrscope.homework/1 x', '{"isSolved":false}', '{"isSolved":true}', '{"isSolved":true}'],
-])('%s: %s and an old tab’s %s give %s', async (key, stored, original, merged) => {
+])('%s: %s and the original %s give %s', async (key, stored, original, merged) => {
   const { openTab, items } = profileWith();
   await write(await openTab(), key, stored);
   items[key] = original;

@@ -10,7 +10,6 @@ interface LessonData {
   readonly attempts: Attempts;
   readonly clicks: Clicks;
   readonly tryRule: Rule;
-  readonly secondTryRule?: Rule;
   /** The questions whose answer is on the stage already, because the point is that nothing changes: a reason for each label. */
   readonly unchangedOnPurpose?: Readonly<Record<string, string>>;
   /** Every frame of its run. scenarios.test.ts adds it to a file that lacks it. */

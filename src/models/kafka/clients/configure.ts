@@ -40,6 +40,7 @@ const NO_CLIENTS: ClientsState = {
   busySockets: [],
   partialResponses: [],
   parkedFetches: [],
+  gaps: [],
 };
 
 /** Throws InputError if a run cannot start with these clients. */

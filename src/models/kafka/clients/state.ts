@@ -28,8 +28,7 @@ export interface ClientsState {
   readonly busySockets: readonly BusySocket[];
   readonly partialResponses: readonly PartialResponse[];
   readonly parkedFetches: readonly ParkedConsumerFetch[];
-  /** Absent until an ordered connection loses a message. */
-  readonly gaps?: readonly StreamGap[] | undefined;
+  readonly gaps: readonly StreamGap[];
 }
 
 /** A lost message, after which one direction of a connection delivers nothing (PC-17). */

@@ -59,7 +59,7 @@ export function serveLogDirAssignment(
   const before = registeredPartition(sim);
   if (registrationOf(image, broker)?.brokerEpoch !== brokerEpoch) return;
   if (!before.replicas.includes(broker) || assignedLogDir(image, partition, broker) === dir) return;
-  const others = (image.logDirs ?? []).filter(
+  const others = image.logDirs.filter(
     (each) => each.partition !== partition || each.broker !== broker,
   );
   sim.updateController({ image: { ...image, logDirs: [...others, { partition, broker, dir }] } });

@@ -54,9 +54,7 @@ function followingFacts(state: KafkaState, { fetcher }: ReplicaState): readonly 
       : dueMs === null
         ? fact(
             'next fetch',
-            word(
-              isDropped === true ? 'in the next leader epoch' : 'after the next metadata update',
-            ),
+            word(isDropped ? 'in the next leader epoch' : 'after the next metadata update'),
           )
         : timeFact('next fetch', dueMs, state);
   return [

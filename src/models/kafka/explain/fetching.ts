@@ -78,7 +78,7 @@ export function fetchNote(state: KafkaState, follower: ReplicaState, leaderId: B
       : t().leaderlessNoFetch(brokerId);
   }
   if (fetcher.leader !== leaderId) return t().fetchesFromOther(brokerId, fetcher.leader);
-  if (fetcher.isDropped === true) return diskWhy().partitionFailed(brokerId);
+  if (fetcher.isDropped) return diskWhy().partitionFailed(brokerId);
   if (fetcher.failed) return t().stoppedFetching(brokerId);
   return (
     slowIoNote(state, brokerId, leaderId) ??

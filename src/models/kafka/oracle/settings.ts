@@ -27,6 +27,7 @@ export function configOf(recording: Recording): ClusterConfig {
     startMs: START_MS,
     kafka: {
       ...defaults,
+      autoLeaderRebalance: false,
       replicas: topic.replicas,
       uncleanLeaderElection: topic.uncleanLeaderElection,
       replicaFetchWaitMaxMs: head.replicaFetchWaitMaxMs,

@@ -68,6 +68,7 @@ function startFetcher(sim: Sim, before: ReplicaState, registration: Registration
     inFlight: busy,
     backoffMs: null,
     failed: false,
+    isDropped: false,
     lag: null,
     sendsEpoch: !sim.behaviour.truncateByHighWatermark,
   };

@@ -55,7 +55,7 @@ function startEpoch(sim: Sim, brokerId: BrokerId, registration: Registration): v
     remotes,
     waiters: replica.leading?.waiters ?? EMPTY_LIST,
     parked: replica.leading?.parked ?? [],
-    deletions: replica.leading?.deletions,
+    deletions: replica.leading?.deletions ?? EMPTY_LIST,
   };
   if (sim.behaviour.epochEntryAtElection) {
     sim.updateDisk(brokerId, {
@@ -99,6 +99,7 @@ function startRemote(
       lastCaughtUpMs,
       brokerEpoch: null,
       leaderEpoch: null,
+      logStartOffset: 0,
     };
   }
   return {

@@ -138,7 +138,7 @@ function latest(replica: ReplicaState, behaviour: KafkaBehaviour): { answer: Ans
   const { highWatermark, leaderEpoch, leading } = replica;
   const start = leading?.epochStartOffset ?? 0;
   const known = compare('HW', highWatermark, '>=', 'start of the leader epoch', start);
-  if (!known.holds && behaviour.staleLatestOffset !== true)
+  if (!known.holds && !behaviour.staleLatestOffset)
     return refused('OFFSET_NOT_AVAILABLE', because('FF-9', known));
   const answer = { ...NOTHING, offset: highWatermark, leaderEpoch };
   return { answer, why: because('FF-9', known) };

@@ -161,21 +161,14 @@ export function writePartition(
 ): void {
   const { cause, broker, before, election, why } = reason;
   countElection(sim, before, after);
-  const partitions = sim.state.controller.image.partitions.toSpliced(sim.state.scope, 1, after);
-  commit(
-    sim,
-    { partitions, ...logDirsAfter(sim.state, after) },
-    { kind: 'partition', registration: after },
+  const { controller, scope } = sim.state;
+  const partitions = controller.image.partitions.toSpliced(scope, 1, after);
+  // A replica that is removed from the partition loses its log directory.
+  const logDirs = controller.image.logDirs.filter(
+    (each) => each.partition !== scope || after.replicas.includes(each.broker),
   );
+  commit(sim, { partitions, logDirs }, { kind: 'partition', registration: after });
   sim.emit({ type: 'PartitionChanged', cause, broker, before, after, election }, why);
-}
-
-/** A replica that is removed from the partition in scope loses its log directory. */
-function logDirsAfter({ controller, scope }: KafkaState, { replicas }: Registration) {
-  const logDirs = controller.image.logDirs?.filter(
-    ({ partition, broker }) => partition !== scope || replicas.includes(broker),
-  );
-  return logDirs === undefined ? {} : { logDirs };
 }
 
 /** Updates the ControllerStats meters for a record. Creating the partition does not count as an election. */

@@ -48,7 +48,7 @@ export function serveDeleteRecords(
 function lowWatermarkOf({ disk, leading }: ReplicaState, { image }: BrokerState): Offset {
   const followers = (leading?.remotes ?? [])
     .filter(({ brokerId }) => registrationOf(image, brokerId)?.fenced === false)
-    .map(({ logStartOffset = 0 }) => logStartOffset);
+    .map(({ logStartOffset }) => logStartOffset);
   return Math.min(logStartOf(disk), ...followers);
 }
 

@@ -285,12 +285,16 @@ describe('FF-13: a lost connection', () => {
   it('a request to a former leader that dies does not disturb the fetch from the new one', () => {
     const run = new Run({ kafka: { replicas: [3, 1, 2] } });
     run.then({ type: 'crash', node: 3 }, clock(12_000), { type: 'start', node: 3 }, clock(12_000));
+    const before = run.eventsOf('FetchFailed').length;
     expect(run.registered).toMatchObject({ leader: 1, isr: [1, 2, 3] });
     run.then({ type: 'setLink', from: 2, to: 1, state: 'held' }, clock(600));
     run.then({ type: 'electLeader', election: 'preferred' }, clock(2_000));
     expect(run.replica(2).fetcher).toMatchObject({ leader: 3, inFlight: { to: 3 } });
     run.then({ type: 'crash', node: 1 });
-    const lost = run.eventsOf('FetchFailed').filter(({ error }) => error === 'CONNECTION_LOST');
+    const lost = run
+      .eventsOf('FetchFailed')
+      .slice(before)
+      .filter(({ error }) => error === 'CONNECTION_LOST');
     expect(lost.filter(({ broker, leader }) => broker === 2 && leader === 3)).toEqual([]);
     expect(run.replica(2).fetcher).toMatchObject({ inFlight: { to: 3 }, dueMs: null });
   });

@@ -101,7 +101,7 @@ function addToFetch(sim: Sim, brokerId: BrokerId, fetcher: Fetcher, id: number):
     fetchOffset: disk.log.endOffset,
     leaderEpoch: fetcher.leaderEpoch,
     lastFetchedEpoch: fetcher.sendsEpoch ? newestEpochOf(disk.epochs) : null,
-    logStartOffset: disk.logStart?.offset,
+    logStartOffset: logStartOf(disk),
   };
   const inFlight = sentNow(sim, id, fetcher.leader);
   sim.updateFetcher(brokerId, { dueMs: null, inFlight });
@@ -170,7 +170,7 @@ export function handleFetchResponse(
   sender: BrokerId,
 ): void {
   const { fetcher, disk } = sim.replica(brokerId);
-  if (fetcher === null || fetcher.isDropped === true) return;
+  if (fetcher === null || fetcher.isDropped) return;
   const answersMine = fetcher.inFlight?.id === request.id;
   const { staleFetchGuard } = sim.behaviour;
   const current =

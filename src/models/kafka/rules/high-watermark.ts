@@ -36,7 +36,7 @@ export function isCaughtUp(remote: Remote, leaderEnd: number, nowMs: Ms, lagMs: 
 
 /** The leader's effective min.insync.replicas: its own setting, capped at the number of replicas since 3.7. */
 export function minIsrOf({ settings }: KafkaState, replica: ReplicaState): number {
-  if (settings.behaviour.uncappedMinIsr === true) return replica.minInsyncReplicas;
+  if (settings.behaviour.uncappedMinIsr) return replica.minInsyncReplicas;
   return effectiveMinIsr(replica.minInsyncReplicas, (replica.leading?.remotes.length ?? 0) + 1);
 }
 

@@ -1,8 +1,7 @@
 // Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - OP-3 Automatic leader rebalancing (ReplicationControlManager.maybeBalancePartitionLeaders)
 //
-// The periodic election runs only with `autoLeaderRebalance`, counted from the controller's start. New runs have it
-// on, as Kafka does. Most scenarios and recorded clusters have it off.
+// The periodic election runs only with `autoLeaderRebalance`, counted from the controller's start.
 
 import type { Ms } from '#core/ids';
 import { because, compareKnown } from '#core/why';
@@ -13,19 +12,15 @@ import { changePartition, publish, registeredPartition } from './controller';
 /** Kafka's default for leader.imbalance.check.interval.seconds, in ms. */
 const IMBALANCE_CHECK_MS = 300_000;
 
-/** The timer for one period after `nowMs`; none without auto.leader.rebalance.enable. */
-export function nextRebalance(settings: KafkaSettings, nowMs: Ms): { preferredElectionMs?: Ms } {
-  return settings.autoLeaderRebalance === true
-    ? {
-        preferredElectionMs:
-          nowMs + (settings.leaderImbalanceCheckIntervalMs ?? IMBALANCE_CHECK_MS),
-      }
-    : {};
+/** One period after `nowMs`; null without auto.leader.rebalance.enable. */
+export function nextRebalanceMs(settings: KafkaSettings, nowMs: Ms): Ms | null {
+  const { autoLeaderRebalance, leaderImbalanceCheckIntervalMs = IMBALANCE_CHECK_MS } = settings;
+  return autoLeaderRebalance ? nowMs + leaderImbalanceCheckIntervalMs : null;
 }
 
 /** OP-3 and MP-11: the periodic preferred election, for each partition that its first replica does not lead. */
 export function rebalanceLeaders(sim: Sim): void {
-  sim.updateController(nextRebalance(sim.state.settings, sim.nowMs));
+  sim.updateController({ preferredElectionMs: nextRebalanceMs(sim.state.settings, sim.nowMs) });
   const { image } = sim.state.controller;
   sim.forEachPartition(() => {
     rebalanceLeader(sim);

@@ -38,7 +38,7 @@ export function advanceLogStart(
   const from = logStart.offset;
   if (to <= from) return;
   sim.updateDisk(broker, { logStart: { ...logStart, offset: to }, epochs: epochsFrom(epochs, to) });
-  if (cause !== 'leader' && sim.state.settings.exactLogStart === true) {
+  if (cause !== 'leader' && sim.state.settings.exactLogStart) {
     const deleted = batchesAbove(log, from).filter(({ nextOffset }) => nextOffset <= to);
     const ids = deleted.flatMap(({ record }) => record ?? []);
     if (ids.length > 0) setTally(sim, countDeletion(tallyOf(sim), ids));
@@ -99,7 +99,7 @@ export function firstFetchOffset(
   { exactLogStart }: KafkaSettings,
   { logStartOffset, log }: DeletedRecords,
 ): Offset {
-  return exactLogStart === true ? logStartOffset : boundaryAt(log, logStartOffset);
+  return exactLogStart ? logStartOffset : boundaryAt(log, logStartOffset);
 }
 
 /** LS-6: a follower discards its log and continues at the leader's log start offset. */
@@ -126,8 +126,7 @@ export function restartAtLogStart(sim: Sim, broker: BrokerId, deleted: DeletedRe
  */
 export function restartAtBatch(sim: Sim, broker: BrokerId, { baseOffset }: Batch): boolean {
   const { disk } = sim.replica(broker);
-  if (sim.state.settings.exactLogStart !== true || logStartOf(disk) < disk.log.endOffset)
-    return false;
+  if (!sim.state.settings.exactLogStart || logStartOf(disk) < disk.log.endOffset) return false;
   startEmptyAt(sim, broker, disk.log, baseOffset);
   return true;
 }

@@ -36,7 +36,8 @@ import { endInheritedFetch } from './inherited-fetch';
 import { producersOf } from './idempotence';
 import { checkpointLogStart, recoveredLogStart } from './log-start';
 import { partsOf, type Content, type Message } from '../protocol';
-import { nextRebalance } from './leader-rebalance';
+import { UNUSED_QUOTA } from '../throttle/state';
+import { nextRebalanceMs } from './leader-rebalance';
 import type { ProduceContent } from '../protocol';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
@@ -60,6 +61,15 @@ const NO_TIMERS: BrokerTimers = {
   checkpointMs: null,
   registerMs: null,
   unfenceMs: null,
+  retentionCheckMs: null,
+};
+
+export const EMPTY_DISK: Disk = {
+  log: emptyLog(),
+  epochs: [],
+  producers: [],
+  checkpointedHighWatermark: null,
+  flushedOffset: 0,
 };
 
 /** What a process knows before it has read any metadata. */
@@ -68,6 +78,7 @@ export const NO_IMAGE: MetadataImage = {
   partitions: [],
   brokers: [],
   topics: [],
+  logDirs: [],
 };
 
 /** A replica's state after a start: only the checkpointed high watermark survives (TR-7). */
@@ -101,7 +112,7 @@ function endProcess(sim: Sim, brokerId: BrokerId, process: 'crashed' | 'stopped'
     timers: NO_TIMERS,
     heartbeatSentMs: null,
     image: NO_IMAGE,
-    quota: undefined,
+    quota: UNUSED_QUOTA,
   });
   resetStorage(sim, brokerId, 'end');
   sim.forEachPartition(() => {
@@ -318,6 +329,7 @@ export function start(sim: Sim, command: CommandOf<'start'>): void {
       checkpointMs: sim.nowMs + settings.highWatermarkCheckpointIntervalMs,
       registerMs: sim.nowMs + (command.registerMs ?? settings.startMs),
       unfenceMs: null,
+      retentionCheckMs: null,
     },
   });
   sim.emit({ type: 'NodeChanged', node, change: 'started', lostFrom: null }, why);
@@ -342,7 +354,7 @@ export function startController(sim: Sim): void {
   sim.updateController({
     process: 'running',
     meters: NO_CONTROLLER_METERS,
-    ...nextRebalance(sim.state.settings, sim.nowMs),
+    preferredElectionMs: nextRebalanceMs(sim.state.settings, sim.nowMs),
     sessionCheckMs: sim.nowMs + Math.max(1, Math.floor(brokerSessionTimeoutMs / 8)),
     sessions: unfenced.map(({ brokerId, brokerEpoch }) => {
       const known = sessions.find((session) => session.brokerId === brokerId);

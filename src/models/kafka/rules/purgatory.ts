@@ -18,7 +18,7 @@ import { partitionRead, readForFollower, respondToReads } from './fetch-read';
 import { minIsrOf } from './high-watermark';
 import type { Sim } from '../sim';
 import { maximalIsr, replicasOn, type Leading, type ParkedFetch, type Waiter } from '../state';
-import { EMPTY_LIST, itemsOf } from '#core/summary-list';
+import { itemsOf } from '#core/summary-list';
 import { takeWaiting } from '../waiting-requests';
 import { partitionOf } from '../topics/scope';
 import { startsSlowRead } from '../disks/slow-io';
@@ -113,7 +113,7 @@ export function failPurgatory(
   for (const waiter of itemsOf(waiting.waiters)) {
     reply(sim, brokerId, waiter, { error, why });
   }
-  failDeletions(sim, brokerId, itemsOf(waiting.deletions ?? EMPTY_LIST), error);
+  failDeletions(sim, brokerId, itemsOf(waiting.deletions), error);
   for (const { request } of waiting.parked) {
     completeFetch(sim, brokerId, request);
   }

@@ -6,15 +6,13 @@
 
 import type { ErrorCode } from '#core/error-codes';
 import type { BrokerId } from '#core/ids';
-import { emptyLog } from '#core/log';
 import { because, compare, type Why } from '#core/why';
 import { registrationOf } from '../metadata-image';
 import type { ReassignmentContent } from '../protocol';
 import type { Sim } from '../sim';
-import type { Disk } from '../state';
 import { completionChecks, isReassigning, movingTo, without } from '../assignment';
 import { changePartition, heedsUncleanSetting, publish, registeredPartition } from './controller';
-import { freshReplica } from './process';
+import { EMPTY_DISK, freshReplica } from './process';
 import { failPurgatory } from './purgatory';
 import { clearThrottle, setThrottle } from '../throttle/settings';
 
@@ -95,15 +93,9 @@ export function deleteReplica(sim: Sim, brokerId: BrokerId): void {
   const { endOffset } = disk.log;
   const isEmpty = endOffset === 0 && disk.epochs.length === 0 && disk.logDir === undefined;
   if (replica.leaderEpoch < 0 && isEmpty) return;
-  const empty: Disk = {
-    log: emptyLog(),
-    epochs: [],
-    producers: [],
-    checkpointedHighWatermark: null,
-  };
   // An AlterPartition request is still answered after its replica is gone.
   const { minInsyncReplicas, alter } = replica;
-  sim.updateReplica(brokerId, { ...freshReplica(brokerId, empty, minInsyncReplicas), alter });
+  sim.updateReplica(brokerId, { ...freshReplica(brokerId, EMPTY_DISK, minInsyncReplicas), alter });
   sim.emit({ type: 'ReplicaDeleted', broker: brokerId, endOffset }, because('RA-6'));
   if (leading !== null) failPurgatory(sim, brokerId, leading);
 }

@@ -48,7 +48,7 @@ export function serveRegistration(sim: Sim, content: RegistrationContent): void 
     accept(sim, broker, incarnation, stored.brokerEpoch);
     return;
   }
-  const hasEnded = stored?.fenced === true && sim.behaviour.fencingEndsSession === true;
+  const hasEnded = stored?.fenced === true && sim.behaviour.fencingEndsSession;
   if (stored !== undefined && session !== undefined && !hasEnded) {
     const { brokerSessionTimeoutMs, brokerHeartbeatIntervalMs } = sim.state.settings;
     const silence = sim.nowMs - session.contactMs;

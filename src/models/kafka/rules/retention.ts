@@ -38,7 +38,7 @@ function nextCheckMs(sim: Sim): Ms {
 /** Starts a broker's periodic check once its metadata has a retention.ms. */
 export function scheduleRetention(sim: Sim, brokerId: BrokerId): void {
   const { image, timers } = sim.broker(brokerId);
-  if (timers.retentionCheckMs !== undefined) return;
+  if (timers.retentionCheckMs !== null) return;
   if (image.topics.every(({ retentionMs }) => retentionMs === undefined)) return;
   sim.updateTimers(brokerId, { retentionCheckMs: nextCheckMs(sim) });
 }

@@ -127,7 +127,7 @@ export function visitReplicaTimers(
     visitIfSet(visit, id, 'longPoll', soonest(parked), rank, partition);
     visitIfSet(visit, id, 'produceTimeout', waiters.summary?.deadlineMs, rank, partition);
     const last = firstRankOf(place) + RANKS.deletion;
-    visitIfSet(visit, id, 'deleteRecordsTimeout', deletions?.summary?.deadlineMs, last, partition);
+    visitIfSet(visit, id, 'deleteRecordsTimeout', deletions.summary?.deadlineMs, last, partition);
   }
   if (alter !== null) visitIfSet(visit, id, 'alterPartitionRetry', alter.retryMs, rank, partition);
 }

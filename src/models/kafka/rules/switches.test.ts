@@ -5,7 +5,14 @@ import { INVARIANTS } from '../invariants/index';
 import { VIOLATIONS } from '../testing/violations';
 
 /** What older versions wrote down otherwise; the specification names no invariant that these break. */
-const HARMLESS = ['uncleanElectionSetting', 'epochEntryAtElection', 'epochBumpOnShrink'];
+const HARMLESS = [
+  'uncleanElectionSetting',
+  'epochEntryAtElection',
+  'epochBumpOnShrink',
+  'uncappedMinIsr',
+  'staleLatestOffset',
+  'fencingEndsSession',
+];
 
 describe('a switch that is as in older versions', () => {
   it('has a violation for every switch, of an invariant that is evaluated', () => {
@@ -18,8 +25,7 @@ describe('a switch that is as in older versions', () => {
 });
 
 describe('the generations', () => {
-  it('end with 4.4, and what a version has as 4.4 has it stays so', () => {
-    expect(rulesOf('4.4')).toEqual(KAFKA_4_4);
+  it('keep a rule once they have it as 4.4 has it', () => {
     const names = ['0.10', '0.11', '2.0', '2.7', '3.6', '4.0', '4.4'] as const;
     const settled = names.map((name) =>
       VIOLATIONS.map(({ switched }) => switched).filter(

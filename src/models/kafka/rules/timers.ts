@@ -106,7 +106,7 @@ export function setTimer(
   if (node === 'controller') {
     if (name === 'sessionCheck') sim.updateController({ sessionCheckMs: dueMs });
     else if (name === 'uncleanElection') sim.updateController({ uncleanElectionMs: dueMs });
-    else if (name === 'preferredElection' && sim.state.settings.autoLeaderRebalance === true) {
+    else if (name === 'preferredElection' && sim.state.settings.autoLeaderRebalance) {
       sim.updateController({ preferredElectionMs: dueMs });
     } else return false;
     return true;

@@ -68,7 +68,7 @@ export function truncateReplica(
     epochs,
     producers: producersOf(log),
     ...logStartAtMost(disk, to),
-    ...((disk.flushedOffset ?? 0) > to ? { flushedOffset: to } : {}),
+    flushedOffset: Math.min(disk.flushedOffset, to),
   });
   sim.updateReplica(brokerId, { highWatermark: Math.min(replica.highWatermark, to) });
   const event = { type: 'LogTruncated', broker: brokerId, from, to, ...origin, removed } as const;

@@ -36,7 +36,7 @@ export function scoreAfter(
     'max.in.flight.requests.per.connection': inFlight,
   };
   const clients = { producers: [{ client: 'p', config, intervalMs }], consumers: [] };
-  const kafka = { ...network, startAtRest: true, orderedConnections };
+  const kafka = { ...network, orderedConnections };
   const player = play({ ...configOf({ minIsr: 2, kafka }), clients }, []);
   const response = () =>
     messagesIn(player.state.inFlight).findLast(

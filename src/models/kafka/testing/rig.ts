@@ -43,6 +43,7 @@ export class Rig extends Bench {
       fetchOffset,
       leaderEpoch: this.replica(leader).leaderEpoch,
       lastFetchedEpoch: null,
+      logStartOffset: 0,
       ...change,
     };
   }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from '../config-schema';
 import type { BrokerId } from '#core/ids';
-import { KAFKA_4_4, settingsOf } from '../defaults';
+import { KAFKA_4_4, kafkaDefaults, settingsOf } from '../defaults';
 import { configOf } from './options';
 
 /** Two or three brokers of 4.4 with Kafka's own times, as scenarios have them; with jitter, messages overtake. */
@@ -82,6 +82,7 @@ export function walkConfig(choice: WalkChoice): KafkaConfig {
     replicaFetchMaxBytes: choice.bytes,
     startMs: 1_000_000,
     kafka: {
+      ...kafkaDefaults(brokers),
       replicas,
       uncleanLeaderElection: choice.unclean,
       replicaFetchWaitMaxMs: waitMs,
@@ -98,7 +99,6 @@ export function walkConfig(choice: WalkChoice): KafkaConfig {
       recoveryMs: 2,
       jitterMs: choice.jitterMs,
       seed: choice.seed,
-      showRoutine: false,
       behaviour: choice.behaviour,
     },
   };

@@ -30,7 +30,7 @@ function careless(clusters: fc.Arbitrary<KafkaConfig>): fc.Arbitrary<KafkaConfig
     .map(({ config, producer, ...settings }) => {
       const cluster = {
         ...config,
-        kafka: { ...settingsOf(config), ...settings, exactLogStart: true },
+        kafka: { ...settingsOf(config), ...settings },
       };
       if (producer === null) return cluster;
       const isIdempotent = producer['enable.idempotence'] && producer.acks === 'all';

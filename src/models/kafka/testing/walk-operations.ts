@@ -23,7 +23,6 @@ export function withOperations(clusters: fc.Arbitrary<KafkaConfig>): fc.Arbitrar
         ...settingsOf(config),
         logDirs: logDirs.slice(0, config.brokers.length),
         rackAwareReplicaSelector,
-        exactLogStart: true,
       },
     }));
 }

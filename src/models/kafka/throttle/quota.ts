@@ -8,7 +8,7 @@ import { THROTTLED_RECORD_BYTES } from '#core/throttle-view';
 import { compare, type Comparison, type Why } from '#core/why';
 import type { Sim } from '../sim';
 import { brokerState, type KafkaState } from '../state';
-import type { Quota, Sample } from './state';
+import type { Sample } from './state';
 
 /** replication.quota.window.num and replication.quota.window.size.seconds. */
 const WINDOWS = 11;
@@ -16,8 +16,6 @@ export const WINDOW_MS = 1_000;
 
 /** Samples are kept for so many more windows, for the view alone. */
 export const HISTORY_WINDOWS = 10;
-
-const UNUSED: Quota = { samples: [], waiting: [] };
 
 /** TH-1: whether a broker's metadata lists its replica of the partition in scope. */
 export function isThrottled(
@@ -47,7 +45,7 @@ export function windowStartMs(nowMs: Ms): Ms {
 
 function recentSamples(state: KafkaState, broker: BrokerId, moreWindows = 0): readonly Sample[] {
   const fromMs = windowStartMs(state.nowMs) - moreWindows * WINDOW_MS;
-  return brokerState(state, broker).quota?.samples.filter(({ ms }) => ms >= fromMs) ?? [];
+  return brokerState(state, broker).quota.samples.filter(({ ms }) => ms >= fromMs);
 }
 
 /** In bytes per second. */
@@ -89,9 +87,9 @@ export function countThrottled(
   if (batches.length === 0 || !isThrottled(state, broker, side)) return;
   const { scope: partition } = state;
   const sample = { ms, partition, traffic, bytes: throttledBytes(batches) };
-  const waiting = (sim.broker(broker).quota ?? UNUSED).waiting.filter(
-    (each) => each.partition !== partition || each.follower !== follower,
-  );
+  const waiting = sim
+    .broker(broker)
+    .quota.waiting.filter((each) => each.partition !== partition || each.follower !== follower);
   sim.updateBroker(broker, {
     quota: { samples: [...recentSamples(state, broker, HISTORY_WINDOWS), sample], waiting },
   });
@@ -112,7 +110,7 @@ export function countSent(
 /** Emits that a follower begins to wait for a broker's rate, unless it is waiting already. */
 export function noteThrottled(sim: Sim, broker: BrokerId, follower: BrokerId, why: Why): void {
   const { scope: partition } = sim.state;
-  const quota = sim.broker(broker).quota ?? UNUSED;
+  const { quota } = sim.broker(broker);
   if (quota.waiting.some((each) => each.partition === partition && each.follower === follower))
     return;
   const waiting = [...quota.waiting, { partition, follower }];

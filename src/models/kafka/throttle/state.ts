@@ -22,6 +22,8 @@ export interface Quota {
   readonly waiting: readonly { readonly partition: PartitionIndex; readonly follower: BrokerId }[];
 }
 
+export const UNUSED_QUOTA: Quota = { samples: [], waiting: [] };
+
 export interface Sample {
   readonly ms: Ms;
   readonly partition: PartitionIndex;

@@ -19,7 +19,7 @@ export function throttleView(state: KafkaState): ThrottleView | null {
   const catchingUp = adding.filter((broker) => !isr.includes(broker));
   const unmeasured = { bytesPerSecond, catchingUp, measured: null };
   if (leader === null) return unmeasured;
-  const all = brokerState(state, leader).quota?.samples ?? [];
+  const all = brokerState(state, leader).quota.samples;
 
   /** Only whole windows count, so that the rates do not jump with every record. */
   const viewAt = (atMs: Ms): ThrottleView => {

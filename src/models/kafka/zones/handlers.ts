@@ -98,12 +98,9 @@ function setPartition(sim: Sim, command: CommandOf<'partitionZone' | 'healZone'>
     return;
   }
   const partitioned = heals ? before.filter((name) => name !== zone) : [...before, zone].sort();
-  updateTopology(sim, { partitioned });
-  const holding = sim.state.topology?.holding;
-  if (command.type === 'partitionZone' && command.holds === true)
-    updateTopology(sim, { holding: [...(holding ?? []), zone] });
-  else if (holding !== undefined)
-    updateTopology(sim, { holding: holding.filter((name) => name !== zone) });
+  const others = sim.state.topology?.holding.filter((name) => name !== zone) ?? [];
+  const holds = command.type === 'partitionZone' && command.holds === true;
+  updateTopology(sim, { partitioned, holding: holds ? [...others, zone] : others });
   const lost = applyPartitions(sim);
   const brokers = brokersIn(sim.state, zone);
   const voters = votersOf(sim.state).filter((voter) => voter.zone === zone).length;

@@ -40,7 +40,7 @@ export function setLinkFaults(sim: Sim, linkFaults: readonly LinkView[]): void {
 /** ZN-2: the links, one for each direction, whose ends are on different sides of a zone partition. */
 export function partitionedLinks(state: KafkaState): readonly Crossing[] {
   if (state.topology === undefined || state.topology.partitioned.length === 0) return [];
-  const { holding = [] } = state.topology;
+  const { holding } = state.topology;
   const nodes = [
     ...state.brokers.map(({ brokerId }) => ({
       id: brokerId,

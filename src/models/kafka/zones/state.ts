@@ -4,8 +4,8 @@ import type { LinkView } from '#core/view';
 export interface Topology {
   /** The zones that are partitioned off, each by itself. Sorted. */
   readonly partitioned: readonly string[];
-  /** Those of them whose partition holds messages. Absent until a run has one. */
-  readonly holding?: readonly string[];
+  /** Those of them whose partition holds messages. */
+  readonly holding: readonly string[];
   /** The dedicated voters that are down, ascending. */
   readonly downVoters: readonly number[];
   /** The faults that commands put on single links. The state's `links` are these plus the zone partitions. */

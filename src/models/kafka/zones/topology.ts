@@ -20,7 +20,14 @@ export function initialTopology({ zones, voters }: KafkaSettings): Pick<KafkaSta
   if (zones === undefined && voters === undefined) return {};
   const connected = voters?.length ?? 0;
   return {
-    topology: { partitioned: [], downVoters: [], linkFaults: [], connected, awaitsMajority: false },
+    topology: {
+      partitioned: [],
+      holding: [],
+      downVoters: [],
+      linkFaults: [],
+      connected,
+      awaitsMajority: false,
+    },
   };
 }
 

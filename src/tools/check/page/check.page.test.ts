@@ -18,7 +18,6 @@ import {
 } from '#app/testing/user';
 
 const row = (id: string) => () => textOf(document.querySelector(`[data-row="${id}"]`));
-const powerLoss = row('power-loss');
 
 async function paste(text: string): Promise<void> {
   await open('#/check?replicas=1');
@@ -30,13 +29,15 @@ async function paste(text: string): Promise<void> {
 }
 
 test('a cancelled search never looks safe, and resumes', async () => {
+  // A quick row may finish before the click, so any row counts.
+  const rows = () => [...document.querySelectorAll('[data-row]')].map(textOf).join();
   await open('#/check?replicas=5');
   await click(button('Cancel'));
-  await expect.poll(powerLoss).toContain('Not known: the search was cancelled');
+  await expect.poll(rows).toContain('Not known: the search was cancelled');
   await expectText('check-status', 'Nothing is known about the others.');
   await click(button('Resume'));
   expect(await find('check-status')).toHaveAttribute('data-status', 'searching');
-  expect(powerLoss()).not.toContain('cancelled');
+  expect(rows()).not.toContain('cancelled');
 });
 
 test('a bad URL value and a bad file are explained', async () => {

@@ -5,6 +5,7 @@ import { commandsOf } from '../simulation/cluster';
 import { Incident } from '../simulation/incident';
 import { variantOf } from '../variant';
 import { codeOf } from '../homework/homework-format';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 import { openTrack } from '#models/load';
 import { gradeClass, readClass } from '../worker/grade';
 import { Scenarios } from '#worker/scenarios/scenarios';
@@ -46,12 +47,13 @@ async function gradingMs(students: number): Promise<number> {
       const name = `${at} of ${students}`;
       const { brokers, fix } = drill.script(variantOf(drill.id, name));
       const solution = {
+        version: CONTENT_VERSION,
         variant: name,
         inputs: fix,
         diagnosis: { fault: faultOf(drill), brokers },
       };
       const work = [{ kind: 'drill', id: drill.id, attempts: 1, hints: 0, ...solution }] as const;
-      return `#/submission/${await codeOf({ format: 'isrscope-submission/1', title: '', name, work })}`;
+      return `#/submission/${await codeOf({ title: '', name, work })}`;
     }),
   );
   const sources = [{ file: '', text: links.join('\n') }];

@@ -9,6 +9,7 @@ import {
   challengeWork,
   DRILL,
   drillWork,
+  earlierCode,
   SOLUTION,
   submissionLink,
 } from '../worker/testing/submissions';
@@ -114,7 +115,6 @@ test('the best of a student’s own links for this homework counts', async () =>
   const solved = challengeWork(SOLUTION);
   const failed = await submissionLink('Ada', challengeWork([]));
   const old = await codeOf({
-    format: 'isrscope-submission/1',
     title: 'Week 0',
     name: 'Ada',
     work: [solved],
@@ -133,8 +133,7 @@ test.each([
   ['the same title', 'Week 1', 'Week 1 (2)'],
   ['no title', '', 'Untitled'],
 ])('a link for other tasks with %s has its own total', async (_, title, shown) => {
-  const stray = (name: string) =>
-    codeOf({ format: 'isrscope-submission/1', title, name, work: [challengeWork(SOLUTION)] });
+  const stray = (name: string) => codeOf({ title, name, work: [challengeWork(SOLUTION)] });
   const input = [
     'name,link',
     `Cy,#/submission/${await stray('Cy')}`,
@@ -155,9 +154,18 @@ test.each([
   expect(verdicts.join(', ')).toBe('Cy: yes, Ada: yes, Ada: yes, Bo: no, Di: no');
 });
 
+test('links in an earlier format and in the newest are for one homework', async () => {
+  const content = { title: 'Week 1', name: 'Bo', work: [drillWork('Bo')] };
+  const earlier = `#/submission/${await earlierCode('isrscope-submission/2', content)}`;
+  const { rows } = await grade([earlier, await submissionLink('Ada', drillWork('Ada'))].join('\n'));
+  expect(rows.map((row) => [row.homework, row.total])).toEqual([
+    [undefined, '1'],
+    [undefined, '1'],
+  ]);
+});
+
 test('a corrected name is graded with its first variants, and noted', async () => {
   const code = await codeOf({
-    format: 'isrscope-submission/2',
     title: '',
     name: 'Ada Byron',
     correctedFrom: 'Ada Byrno',

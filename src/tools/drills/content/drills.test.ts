@@ -145,6 +145,17 @@ describe('a plausible mistake', () => {
   );
 });
 
+it.each([
+  [2, false],
+  [3, true],
+])('in version %i, leaders return to a restarted broker by themselves: %s', (version, returns) => {
+  const incident = new Incident(defined(drillById('paged-again')), '0', version);
+  incident.enter('sleep 240');
+  const { partitions } = incident.snapshot();
+  expect(partitions.every(({ leader, replicas }) => leader === replicas[0])).toBe(returns);
+  expect(verdictOf(incident, truthOf(incident)).shortfalls).toEqual([]);
+});
+
 it('gives each drill a clue of its own', () => {
   expect(DRILLS.map(({ clue }) => clue).sort()).toEqual(Object.keys(CLUES).sort());
 });

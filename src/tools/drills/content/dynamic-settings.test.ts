@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
-import { TERMINAL_VERSION } from '../attempt';
 import { Incident } from '../simulation/incident';
 import { truthOf } from '../simulation/verdict';
 import { BROKERS } from '../variant';
@@ -15,8 +14,8 @@ const onBrokers = (change: string) =>
   BROKERS.map((id) => `kafka-configs.sh --alter --broker ${id} ${change}`);
 const RAISE = onBrokers(`--add-config ${LEADER}.rate=50000000,${FOLLOWER}.rate=50000000`);
 
-function open(terminal?: number) {
-  const incident = new Incident(defined(drillById(DRILL)), '0', terminal);
+function open(version?: number) {
+  const incident = new Incident(defined(drillById(DRILL)), '0', version);
   const run = (line: string): string => {
     const { output, isError } = incident.enter(line);
     expect(isError, output).toBe(false);
@@ -90,11 +89,8 @@ test('a line that did nothing in the first terminal does nothing in its replays'
   expect(incident.cluster.nowMs).toBe(nowMs);
 
   const attempt = { drill: DRILL, variant: '0', inputs: RAISE };
-  const old = await judgedAttempt(attempt, truthOf(incident));
+  const old = await judgedAttempt({ ...attempt, version: 1 }, truthOf(incident));
   expect(old.verdict.shortfalls).toEqual(['unhealthy']);
-  const current = await judgedAttempt(
-    { ...attempt, terminal: TERMINAL_VERSION },
-    truthOf(incident),
-  );
-  expect(current.verdict.shortfalls).toEqual([]);
+  const later = await judgedAttempt({ ...attempt, version: 2 }, truthOf(incident));
+  expect(later.verdict.shortfalls).toEqual([]);
 });

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { shortHash } from '#core/short-hash';
 import {
   codeOf,
   HOMEWORK_LIMITS,
@@ -9,32 +8,37 @@ import {
   type Homework,
   type Submission,
 } from './homework-format';
-import { drillWork } from '../worker/testing/submissions';
+import { codeOfText, drillWork, earlierCode } from '../worker/testing/submissions';
 import { variantAfter } from './homework-variants';
-import { compress } from '#files/link-code';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 
-const task = { kind: 'drill', id: 'paged-again' } as const;
-const homework: Homework = { format: 'isrscope-homework/1', title: '第 1 周', tasks: [task] };
+const task = { kind: 'drill', id: 'paged-again', version: CONTENT_VERSION } as const;
+const homework: Homework = { title: '第 1 周', tasks: [task] };
 const work = { ...task, attempts: 1, hints: 0, variant: 'Zoë', inputs: ['ls'], diagnosis: null };
-const submission: Submission = {
-  format: 'isrscope-submission/1',
-  title: '',
-  name: 'Zoë',
-  work: [work],
-};
-
-async function codeOfText(text: string, mark = 'z1'): Promise<string> {
-  const body = `${mark}.${await compress(text)}`;
-  return `${body}.${shortHash(body)}`;
-}
+const submission: Submission = { title: '', name: 'Zoë', work: [work] };
+const format = 'isrscope-submission/3';
 
 test('a homework and a submission survive their links', async () => {
   expect(await readHomework(await codeOf(homework))).toEqual(homework);
   expect(await readSubmission(await codeOf(submission))).toEqual(submission);
 });
 
+test.each([1, 2])('every task of a link in format %i has that version', async (version) => {
+  expect(await readHomework(await earlierCode(`isrscope-homework/${version}`, homework))).toEqual({
+    ...homework,
+    tasks: [{ ...task, version }],
+  });
+  const code = await earlierCode(`isrscope-submission/${version}`, submission);
+  expect(await readSubmission(code)).toEqual({ ...submission, work: [{ ...work, version }] });
+});
+
+test('homework with a task of a later version says so', async () => {
+  const code = await codeOf({ ...homework, tasks: [{ ...task, version: CONTENT_VERSION + 1 }] });
+  await expect(readHomework(code)).rejects.toMatchObject({ problem: 'newer' });
+});
+
 test('a verdict in a link is not read', async () => {
-  const text = JSON.stringify({ ...submission, work: [{ ...work, solved: 'yes' }] });
+  const text = JSON.stringify({ format, ...submission, work: [{ ...work, solved: 'yes' }] });
   expect(await readSubmission(await codeOfText(text))).toEqual(submission);
 });
 
@@ -47,7 +51,7 @@ test('a code that ends early says so', async () => {
 });
 
 test('any other code is rejected with its problem', async () => {
-  const text = JSON.stringify(submission);
+  const text = JSON.stringify({ format, ...submission });
   const tooMany = Array.from({ length: HOMEWORK_LIMITS.tasks + 1 }, () => work);
   for (const [code, problem] of [
     [(await codeOf(submission)).replace('z1.', 'z1.A'), 'altered'],
@@ -56,13 +60,16 @@ test('any other code is rejected with its problem', async () => {
     [await codeOfText('{'), 'altered'],
     [await codeOfText(text.padEnd(HOMEWORK_LIMITS.bytes + 1)), 'altered'],
     [await codeOfText(text, 'z2'), 'newer'],
-    [await codeOfText(text.replace('submission/1', 'submission/3')), 'newer'],
+    [await codeOfText(text.replace('submission/3', 'submission/4')), 'newer'],
+    [await codeOf({ ...submission, work: [{ ...work, version: CONTENT_VERSION + 1 }] }), 'newer'],
+    [await codeOf({ ...submission, work: [{ ...work, version: 0 }] }), 'altered'],
+    [await earlierCode(format, submission), 'altered'],
+    [await codeOfText(JSON.stringify(submission)), 'altered'],
   ] as const)
     await expect(readSubmission(code)).rejects.toMatchObject({ problem });
 });
 
 test('a variant belongs to one name, and to an attempt that was made', () => {
-  const newer = { ...submission, format: 'isrscope-submission/2' } as const;
   const retry = { ...work, variant: variantAfter(task.id, ' ZOË', 2), attempts: 2 };
   const answered = { ...retry, attempts: 3, diagnosis: { fault: 'nothing', brokers: [] } } as const;
   for (const own of [
@@ -71,12 +78,12 @@ test('a variant belongs to one name, and to an attempt that was made', () => {
     answered,
     { ...answered, attempts: 9_999 },
   ]) {
-    expect(isOwnVariant(newer, own)).toBe(true);
-    expect(isOwnVariant({ ...newer, name: 'Bo' }, own)).toBe(false);
+    expect(isOwnVariant(submission, own)).toBe(true);
+    expect(isOwnVariant({ ...submission, name: 'Bo' }, own)).toBe(false);
   }
-  expect(isOwnVariant(newer, { ...answered, attempts: 2 })).toBe(false);
-  expect(isOwnVariant(submission, work)).toBe(true);
-  expect(isOwnVariant(submission, answered)).toBe(false);
+  expect(isOwnVariant(submission, { ...answered, attempts: 2 })).toBe(false);
+  expect(isOwnVariant(submission, { ...work, version: 1 })).toBe(true);
+  expect(isOwnVariant(submission, { ...answered, version: 1 })).toBe(false);
 });
 
 test.each([
@@ -86,6 +93,5 @@ test.each([
   ['Ana', 'Bo', false],
   ['Ada Byron', 'Carl Byron', false],
 ])('the variants of %s count for the corrected name %s: %s', (correctedFrom, name, counts) => {
-  const submission = { format: 'isrscope-submission/2', name, correctedFrom } as const;
-  expect(isOwnVariant(submission, drillWork(correctedFrom))).toBe(counts);
+  expect(isOwnVariant({ name, correctedFrom }, drillWork(correctedFrom))).toBe(counts);
 });

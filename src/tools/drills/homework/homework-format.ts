@@ -3,9 +3,12 @@ import * as v from 'valibot';
 import { TITLE_LENGTH_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { shortHash } from '#core/short-hash';
-import { countSchema, diagnosisSchema, inputsSchema, nameSchema, type Attempt } from '../attempt';
+import { countSchema, diagnosisSchema, inputsSchema, nameSchema, versionSchema } from '../attempt';
 import { compress, decompress } from '#files/link-code';
 import { LinkError } from '#files/share-code';
+import { drillRulesAt } from '#migrations/drill-versions';
+import { upgradeHomework } from '#migrations/homework';
+import { NEWEST } from '#migrations/versions';
 import { normalizedName } from '../variant';
 import { variantsUpTo } from './homework-variants';
 import { isCorrection } from './names';
@@ -29,15 +32,13 @@ const listOf = <Item extends v.GenericSchema>(item: Item) =>
   v.pipe(v.array(item), v.minLength(1), v.maxLength(HOMEWORK_LIMITS.tasks), v.readonly());
 
 const homeworkSchema = v.object({
-  /** In version 1, every attempt at a drill has the same variant. */
-  format: v.picklist(['isrscope-homework/1', 'isrscope-homework/2']),
   title,
   /** A challenge has the id of its lesson. */
-  tasks: listOf(v.object({ kind: v.picklist(['drill', 'challenge']), id })),
+  tasks: listOf(v.object({ kind: v.picklist(['drill', 'challenge']), id, version: versionSchema })),
 });
 
-/** The student's own page counts these. */
-const reported = { id, attempts: countSchema, hints: countSchema };
+/** The student's own page counts the attempts and the hints. */
+const reported = { id, version: versionSchema, attempts: countSchema, hints: countSchema };
 
 const workSchema = v.variant('kind', [
   v.object({
@@ -56,8 +57,6 @@ const workSchema = v.variant('kind', [
 ]);
 
 const submissionSchema = v.object({
-  /** It has the version of its homework. */
-  format: v.picklist(['isrscope-submission/1', 'isrscope-submission/2']),
   title,
   name: nameSchema,
   /** The name under which the work was begun, if the student has corrected it since. It selects the variants. */
@@ -73,41 +72,43 @@ export type Submission = v.InferOutput<typeof submissionSchema>;
 
 /** Whether a drill was done in a variant that the submission's name gets within the reported attempts. */
 export function isOwnVariant(
-  {
-    format,
-    name: given,
-    correctedFrom = given,
-  }: Pick<Submission, 'format' | 'name' | 'correctedFrom'>,
-  { id: drill, variant, attempts, diagnosis }: Extract<Work, { kind: 'drill' }>,
+  { name: given, correctedFrom = given }: Pick<Submission, 'name' | 'correctedFrom'>,
+  { id: drill, version, variant, attempts, diagnosis }: Extract<Work, { kind: 'drill' }>,
 ): boolean {
   const name = isCorrection(correctedFrom, given) ? correctedFrom : given;
   if (normalizedName(variant) === normalizedName(name)) return true;
   // An attempt without an answer may not have been counted yet.
   const retries = attempts - Number(diagnosis !== null);
-  return format !== 'isrscope-submission/1' && variantsUpTo(drill, name, retries).includes(variant);
+  return (
+    drillRulesAt(version).variesRetries && variantsUpTo(drill, name, retries).includes(variant)
+  );
 }
 
-/** Homework keeps the terminal of its version, so a student's page and a teacher's replay agree. */
-export function terminalOf({ format }: Homework | Submission): Attempt['terminal'] {
-  return format.endsWith('/1') ? undefined : 2;
+function formatOf(kind: 'homework' | 'submission'): string {
+  return `isrscope-${kind}/${NEWEST.homework}`;
 }
 
 export async function codeOf(content: Homework | Submission): Promise<string> {
-  const body = `z1.${await compress(JSON.stringify(content))}`;
+  const format = formatOf('work' in content ? 'submission' : 'homework');
+  const body = `z1.${await compress(JSON.stringify({ format, ...content }))}`;
   return `${body}.${shortHash(body)}`;
 }
 
 /** Rejects with a LinkError. */
 export function readHomework(code: string): Promise<Homework> {
-  return read(code, homeworkSchema);
+  return read(code, formatOf('homework'), homeworkSchema);
 }
 
 /** Rejects with a LinkError. */
 export function readSubmission(code: string): Promise<Submission> {
-  return read(code, submissionSchema);
+  return read(code, formatOf('submission'), submissionSchema);
 }
 
-async function read<Content>(code: string, schema: v.GenericSchema<unknown, Content>) {
+async function read<Content>(
+  code: string,
+  format: string,
+  schema: v.GenericSchema<unknown, Content>,
+) {
   const [mark = '', data, digest = '', ...rest] = code.split('.');
   if (Number(mark.slice(1)) > 1) throw new LinkError('newer');
   if (data === undefined || digest.length < 8) throw new LinkError('cutShort');
@@ -115,8 +116,15 @@ async function read<Content>(code: string, schema: v.GenericSchema<unknown, Cont
   const text = await decompress(data, HOMEWORK_LIMITS.bytes).catch((error: unknown) => {
     throw error instanceof InputError ? new LinkError('altered') : error;
   });
-  const result = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), text);
+  const upgraded = v.pipe(v.string(), v.parseJson(), v.transform(upgradeHomework));
+  const result = v.safeParse(
+    v.pipe(upgraded, v.looseObject({ format: v.literal(format) }), schema),
+    text,
+  );
   if (result.success) return result.output;
   const [, version] = /"format":"isrscope-(?:homework|submission)\/(\d+)"/.exec(text) ?? [];
-  throw new LinkError(Number(version) > 2 ? 'newer' : 'altered');
+  const hasNewerTask = result.issues.some(
+    ({ type, path }) => type === 'max_value' && path?.at(-1)?.key === 'version',
+  );
+  throw new LinkError(hasNewerTask || Number(version) > NEWEST.homework ? 'newer' : 'altered');
 }

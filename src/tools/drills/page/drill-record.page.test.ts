@@ -1,27 +1,60 @@
 import { expect, test } from 'vitest';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
-import { terminalOf } from '../homework/homework-format';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 import { DrillRecord } from './drill-record';
 import { Student } from './homework/student';
 
-test('a stored attempt keeps its terminal, and the next one gets the current version', () => {
-  const record = new DrillRecord('paged-again', 'ada');
-  const released = { ...record.saved, inputs: ['ls'], terminal: undefined };
-  savedWork.update('isrscope.drill/1 practice paged-again ada', () => JSON.stringify(released));
-  record.update({ inputs: ['ls', 'ls'] });
-  expect(record.attempt.terminal).toBeUndefined();
-  record.tryAgain();
-  record.update({ inputs: ['ls'] });
-  expect(record.attempt.terminal).toBe(2);
-});
+const UNTOUCHED = {
+  inputs: [],
+  choice: null,
+  isAnswered: false,
+  solution: null,
+  hints: 0,
+  wrongRequests: 0,
+  earlierAttempts: 0,
+};
+
+function store(key: string, record: object): void {
+  savedWork.update(key, () => JSON.stringify(record));
+}
 
 test.each([
-  [1, undefined],
-  [2, 2],
-] as const)('homework of version %i is done and graded in terminal %s', (version, terminal) => {
-  const homework = { format: `isrscope-homework/${version}`, title: '', tasks: [] } as const;
+  [{ inputs: ['ls'] }, 1],
+  [{ inputs: ['ls'], terminal: 2 }, 2],
+  [{ isAnswered: true, terminal: 2 }, 2],
+  [{ hints: 1, terminal: 2 }, CONTENT_VERSION],
+])('the practice %j goes on in version %i, and a retry in the newest', (stored, version) => {
+  const record = new DrillRecord('paged-again', 'ada');
+  store('isrscope.drill/1 practice paged-again ada', { ...UNTOUCHED, ...stored });
+  record.update({ inputs: ['ls', 'ls'] });
+  expect(record.attempt.version).toBe(version);
+  record.tryAgain();
+  record.update({ inputs: ['ls'] });
+  expect(record.attempt.version).toBe(CONTENT_VERSION);
+});
+
+test.each([1, 2, 3])('a drill of version %i is done and handed in as such', (version) => {
+  const task = { kind: 'drill', id: 'paged-again', version } as const;
   const student = new Student('z1.a.b');
   student.changeName('Bo');
-  expect(student.drill(homework, 'paged-again').attempt.terminal).toBe(terminal);
-  expect(terminalOf(student.submission(homework))).toBe(terminal);
+  student.drill(task).update({ inputs: ['ls'] });
+  expect(student.drill(task).attempt.version).toBe(version);
+  expect(student.submission({ title: '', tasks: [task] }).work).toMatchObject([{ version }]);
+});
+
+test('a challenge is handed in with the version of its attempt', () => {
+  const id = 'leader-failover';
+  const student = new Student('z1.a.b');
+  const handedIn = () =>
+    student.submission({ title: '', tasks: [{ kind: 'challenge', id, version: 1 }] }).work;
+  student.changeName('Bo');
+  const attempt = { moves: ['a'], runId: 'run-1', isSolved: false };
+  store(`isrscope.homework/1 b ${id} bo`, { ...attempt, attempts: 1, hints: 0 });
+  student.beginAttempt(id, 'run-2');
+  expect(handedIn()).toMatchObject([{ version: 2, moves: ['a'] }]);
+
+  student.saveAttempt(id, 'run-2', { ...attempt, version: 3, moves: ['b'], runId: 'run-2' });
+  expect(handedIn()).toMatchObject([{ version: 3, moves: ['b'] }]);
+  student.saveAttempt(id, 'run-1', { ...attempt, version: 2, moves: ['a', 'c'] });
+  expect(handedIn()).toMatchObject([{ version: 2, moves: ['a', 'c'] }]);
 });

@@ -1,20 +1,16 @@
 import * as v from 'valibot';
-import {
-  countSchema,
-  diagnosisSchema,
-  inputsSchema,
-  nameSchema,
-  TERMINAL_VERSION,
-  terminalSchema,
-  type Attempt,
-} from '../attempt';
+import { countSchema, diagnosisSchema, inputsSchema, nameSchema, type Attempt } from '../attempt';
 import type { Diagnosis } from '../drill';
 import { METRIC_NAMES } from '../metrics';
 import { normalizedName } from '../variant';
-import { terminalOf, type Homework, type Work } from '../homework/homework-format';
+import type { Work } from '../homework/homework-format';
 import { variantAfter } from '../homework/homework-variants';
 import { parseSaved } from '#app/ui/saved-work/parse';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
+import { whole } from '#input/schemas';
+import { drillRulesAt } from '#migrations/drill-versions';
+import { upgradeDrillRecord } from '#migrations/homework';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 
 export const DRILL_FORMAT = 'isrscope.drill/1';
 
@@ -27,10 +23,10 @@ const finishedSchema = v.object({
   variant: v.exactOptional(nameSchema),
 });
 
-export const drillSchema = v.object({
+const savedSchema = v.object({
   inputs: inputsSchema,
-  /** In which the lines of a practice attempt were typed. */
-  terminal: terminalSchema,
+  /** That in which a practice attempt was begun. Homework has the version of its task. */
+  version: whole(1),
   /** What is chosen so far. */
   choice: v.nullable(diagnosisSchema),
   isAnswered: v.boolean(),
@@ -45,26 +41,33 @@ export const drillSchema = v.object({
   wrongRequests: countSchema,
   earlierAttempts: countSchema,
   /** How often a reveal was followed by another attempt. */
-  retries: v.optional(countSchema, 0),
+  retries: countSchema,
 });
 
-type Saved = v.InferOutput<typeof drillSchema>;
+export const drillSchema = v.pipe(v.unknown(), v.transform(upgradeDrillRecord), savedSchema);
+
+type Saved = v.InferOutput<typeof savedSchema>;
 
 const FRESH = { inputs: [], choice: null, isAnswered: false, wrongRequests: 0 } as const;
 
 function parse(text: string | null): Saved {
   const saved = parseSaved(text, drillSchema) ?? {
     ...FRESH,
+    version: CONTENT_VERSION,
     solution: null,
     hints: 0,
     earlierAttempts: 0,
     retries: 0,
   };
-  return saved.inputs.length === 0 ? { ...saved, terminal: TERMINAL_VERSION } : saved;
+  return isBegun(saved) ? saved : { ...saved, version: CONTENT_VERSION };
 }
 
-function attemptsOf({ inputs, isAnswered, wrongRequests, earlierAttempts }: Saved): number {
-  return earlierAttempts + wrongRequests + Number(isAnswered || inputs.length > 0);
+function isBegun({ inputs, isAnswered }: Saved): boolean {
+  return isAnswered || inputs.length > 0;
+}
+
+function attemptsOf(saved: Saved): number {
+  return saved.earlierAttempts + saved.wrongRequests + Number(isBegun(saved));
 }
 
 /** Joins the records of two browsers. This browser's attempt goes on, and a solution or a right diagnosis of either counts. */
@@ -88,7 +91,7 @@ export class DrillRecord {
     readonly drill: string,
     private readonly name: string,
     scope = 'practice',
-    private readonly homework: Homework | null = null,
+    private readonly taskVersion: number | null = null,
   ) {
     this.key = [DRILL_FORMAT, scope, drill, normalizedName(name)].join(' ');
   }
@@ -98,7 +101,7 @@ export class DrillRecord {
   }
 
   get variesRetries(): boolean {
-    return this.homework !== null && this.homework.format !== 'isrscope-homework/1';
+    return this.taskVersion !== null && drillRulesAt(this.taskVersion).variesRetries;
   }
 
   get variant(): string {
@@ -106,13 +109,8 @@ export class DrillRecord {
   }
 
   get attempt(): Attempt {
-    const { drill, variant, homework, saved } = this;
-    return {
-      drill,
-      variant,
-      inputs: saved.inputs,
-      terminal: homework === null ? saved.terminal : terminalOf(homework),
-    };
+    const { drill, variant, taskVersion, saved } = this;
+    return { drill, variant, inputs: saved.inputs, version: taskVersion ?? saved.version };
   }
 
   /** Null until it is final. */
@@ -126,12 +124,12 @@ export class DrillRecord {
   }
 
   get work(): Extract<Work, { kind: 'drill' }> {
-    const { drill: id, variant, diagnosis, counts, saved } = this;
+    const { diagnosis, counts, saved } = this;
+    const { drill: id, ...attempt } = this.attempt;
     return {
       kind: 'drill',
       id,
-      variant,
-      inputs: saved.inputs,
+      ...attempt,
       diagnosis,
       ...counts,
       ...(saved.solution ?? saved.diagnosed),
@@ -161,5 +159,5 @@ export function practiceOf(drill: string): 'solved' | 'begun' | null {
     .settledKeys(`${DRILL_FORMAT} practice ${drill} `)
     .map((key) => parse(savedWork.readSettled(key)));
   if (records.some(({ solution }) => solution !== null)) return 'solved';
-  return records.some(({ inputs, isAnswered }) => isAnswered || inputs.length > 0) ? 'begun' : null;
+  return records.some(isBegun) ? 'begun' : null;
 }

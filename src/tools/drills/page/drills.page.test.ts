@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { codeOf, isOwnVariant, readSubmission } from '../homework/homework-format';
+import { earlierCode } from '../worker/testing/submissions';
 import {
   act,
   all,
@@ -125,10 +126,8 @@ test('homework goes from a teacher to a student and back', async () => {
   const attempt = (await link(/Back to Lesson 2/)).getAttribute('href') ?? '';
   await click(button('Leader failover'));
   await find('homework-banner');
-  const tasks = [{ kind: 'challenge', id: 'how-a-record-is-committed' }] as const;
-  await open(
-    `#/homework/${await codeOf({ format: 'isrscope-homework/1', title: 'Other', tasks })}`,
-  );
+  const tasks = [{ kind: 'challenge', id: 'how-a-record-is-committed', version: 3 }] as const;
+  await open(`#/homework/${await codeOf({ title: 'Other', tasks })}`);
   await fill(field(/^Your name/), 'Ana');
   await click(button('Begin'));
   await open(attempt);
@@ -166,10 +165,10 @@ test('homework goes from a teacher to a student and back', async () => {
 
 test('homework warns of Safari’s seven days, and hands in the same work after a move', async () => {
   const tasks = [
-    { kind: 'drill', id: 'paged-again' },
-    { kind: 'challenge', id: 'how-a-record-is-committed' },
+    { kind: 'drill', id: 'paged-again', version: 3 },
+    { kind: 'challenge', id: 'how-a-record-is-committed', version: 3 },
   ] as const;
-  const hash = `#/homework/${await codeOf({ format: 'isrscope-homework/2', title: '', tasks })}`;
+  const hash = `#/homework/${await codeOf({ title: '', tasks })}`;
   await open(hash);
   await fill(field(/^Your name/), 'Zoë 李');
   await click(button('Begin'));
@@ -195,9 +194,9 @@ test('homework warns of Safari’s seven days, and hands in the same work after 
 });
 
 test('a title or a name cannot reverse the text after it', async () => {
-  const tasks = [{ kind: 'drill', id: 'paged-again' }] as const;
+  const tasks = [{ kind: 'drill', id: 'paged-again', version: 3 }] as const;
   const title = 'Week\u202e 1';
-  await open(`#/homework/${await codeOf({ format: 'isrscope-homework/2', title, tasks })}`);
+  await open(`#/homework/${await codeOf({ title, tasks })}`);
   expect(document.title).toBe('Week 1 · isrscope');
   await fill(field(/^Your name/), '\u2069\u202eEve');
   await click(button('Begin'));
@@ -209,8 +208,8 @@ test('a title or a name cannot reverse the text after it', async () => {
 });
 
 test('work that the browser does not save is still handed in, with a warning', async () => {
-  const tasks = [{ kind: 'drill', id: 'paged-again' }] as const;
-  await open(`#/homework/${await codeOf({ format: 'isrscope-homework/1', title: '', tasks })}`);
+  const tasks = [{ kind: 'drill', id: 'paged-again', version: 3 }] as const;
+  await open(`#/homework/${await codeOf({ title: '', tasks })}`);
   vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
   });
@@ -226,7 +225,7 @@ test('work that the browser does not save is still handed in, with a warning', a
 
 test.each([1, 2] as const)('a retry in homework of version %i', async (version) => {
   const tasks = [{ kind: 'drill', id: 'under-replicated-at-night' }] as const;
-  const hash = `#/homework/${await codeOf({ format: `isrscope-homework/${version}`, title: '', tasks })}`;
+  const hash = `#/homework/${await earlierCode(`isrscope-homework/${version}`, { title: '', tasks })}`;
   async function diagnose({ repairs }: { repairs: boolean }): Promise<string> {
     await click(button('Brokers'));
     const [, broker = ''] = /kafka@(\d) zone \w failed/.exec(textOf(await byRole('log'))) ?? [];
@@ -255,8 +254,7 @@ test.each([1, 2] as const)('a retry in homework of version %i', async (version) 
     (await hashIn('The link to hand in')).split('/')[2] ?? '',
   );
   expect(submission).toMatchObject({
-    format: `isrscope-submission/${version}`,
-    work: [{ attempts: 2 }],
+    work: [{ version, attempts: 2 }],
   });
   const [work] = submission.work;
   expect(work?.kind === 'drill' && isOwnVariant(submission, work)).toBe(true);
@@ -265,11 +263,10 @@ test.each([1, 2] as const)('a retry in homework of version %i', async (version) 
 
 describe('with two names', () => {
   const tasks = [
-    { kind: 'challenge', id: 'how-a-record-is-committed' },
-    { kind: 'drill', id: 'paged-again' },
+    { kind: 'challenge', id: 'how-a-record-is-committed', version: 3 },
+    { kind: 'drill', id: 'paged-again', version: 3 },
   ] as const;
-  const homework = async () =>
-    `#/homework/${await codeOf({ format: 'isrscope-homework/2', title: '', tasks })}`;
+  const homework = async () => `#/homework/${await codeOf({ title: '', tasks })}`;
   const handedIn = async () =>
     readSubmission((await hashIn('link to hand in')).split('/')[2] ?? '');
 
@@ -316,7 +313,7 @@ describe('with two names', () => {
   });
 
   test('an attempt does not count for another student’s homework', async () => {
-    const other = `#/homework/${await codeOf({ format: 'isrscope-homework/2', title: 'B', tasks })}`;
+    const other = `#/homework/${await codeOf({ title: 'B', tasks })}`;
     await open(other);
     await fill(field(/^Your name/), 'Bo');
     await click(button('Begin'));

@@ -1,11 +1,13 @@
 /** One variant of a drill, run up to its alert and then line by line. */
 import type { Command } from '#core/command';
 import type { Ms } from '#core/ids';
+import { drillRulesAt } from '#migrations/drill-versions';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 import { linesOfFrame } from '#models/kafka/log-lines/frame-lines';
 import type { KafkaConfig } from '#models/kafka/config-schema';
 import { SETTLE_MS } from '#models/kafka/create';
 import { kafka } from '#models/kafka/model';
-import { DRILL_LIMITS, TERMINAL_VERSION } from '../attempt';
+import { DRILL_LIMITS } from '../attempt';
 import type { Drill, Script } from '../drill';
 import t from '#texts/drill-terminal';
 import { FIRST_HOUR_MS, SAMPLE_MS } from '../metrics';
@@ -53,16 +55,19 @@ export class Incident {
   private readonly logs: LoggedLine[] = [];
   private readonly sampler: Sampler;
   private readonly files: Map<string, string>;
+  private readonly isFirstTerminal: boolean;
   private overrides: Overrides = {};
 
   constructor(
     readonly drill: Drill,
     name: string,
-    private readonly terminal: number = TERMINAL_VERSION,
+    version = CONTENT_VERSION,
   ) {
+    const { settings, isFirstTerminal } = drillRulesAt(version);
+    this.isFirstTerminal = isFirstTerminal;
     const variant = (this.variant = variantOf(drill.id, name));
     const script = (this.script = drill.script(variant));
-    const config = (this.config = configOf(drill, variant, script));
+    const config = (this.config = configOf(drill, variant, script, settings));
     const sampler = (this.sampler = new Sampler(variant));
     this.files = new Map(Object.entries(script.files ?? {}));
     const run = {
@@ -142,7 +147,7 @@ export class Incident {
     return {
       version: this.drill.version,
       files,
-      terminal: this.terminal,
+      isFirstTerminal: this.isFirstTerminal,
       snapshot: () => this.snapshot(),
       store: (changes) => {
         this.overrides = changed(this.overrides, changes);

@@ -1,6 +1,6 @@
 /** The configuration of a variant's cluster, and everything that happens to it without the operator. */
 import type { Command } from '#core/command';
-import type { KafkaConfig } from '#models/kafka/config-schema';
+import type { KafkaConfig, KafkaSettings } from '#models/kafka/config-schema';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import { keysOfPartitions } from '#models/kafka/topics/key-partition';
 import { rulesOf } from '#models/kafka/versions';
@@ -10,18 +10,23 @@ import { BROKERS, type Variant } from '../variant';
 /** From the start of a process to its registration. The recorded brokers took at least this long. */
 const START_MS = 12_000;
 
-export function configOf({ version }: Drill, variant: Variant, script: Script): KafkaConfig {
+export function configOf(
+  { version }: Drill,
+  variant: Variant,
+  script: Script,
+  changes: Partial<KafkaSettings>,
+): KafkaConfig {
   const { main, side, zones } = variant;
   const { secondLogDir } = script;
   const kafka = {
     topics: [main, side],
     zones,
     behaviour: rulesOf(version),
-    startAtRest: true,
     startMs: START_MS,
     // Before 3.7, the model has no broker with several log directories.
     ...(version !== '3.6' && { logDirs: BROKERS.map(() => 2) }),
     ...(secondLogDir !== undefined && { secondLogDir }),
+    ...changes,
   };
   const producers = [main, side].map(({ name, replicas }) => ({
     client: name,

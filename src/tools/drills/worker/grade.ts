@@ -8,13 +8,13 @@ import {
   HOMEWORK_LIMITS,
   isOwnVariant,
   readSubmission,
-  terminalOf,
   type Submission,
   type Work,
 } from '../homework/homework-format';
 import { commandNumberOfLabel } from '#lessons/check';
 import type { Scenario } from '#lessons/scenario';
 import { isUserLessonId } from '#lessons/user-lesson';
+import { scenarioAt } from '#migrations/scenario-versions';
 import { commandSentence } from '#models/index';
 import { learnEntryOf } from '#worker/learn/entries';
 import t from '#texts/drill-work';
@@ -26,7 +26,7 @@ import { scenarioRun } from '#worker/storage/run';
 import { isPauseDue, pause, withoutPauses } from '#worker/tasks/long-task';
 import { checkCommand } from '#worker/validation/check-input';
 import { loaded, notFound, wrongInput } from '#worker/validation/rejection';
-import type { GradedSubmission, GradedWork, Source } from './protocol';
+import type { ChallengeAttempt, GradedSubmission, GradedWork, Source } from './protocol';
 import { judgedAttempt } from './replay-attempt';
 
 type Of<Kind> = Extract<Work, { kind: Kind }>;
@@ -43,7 +43,7 @@ export async function gradeSubmission(
     const progress = { activity: t().replaying, share: index / all.length };
     tasks.push(await gradeWork(scenarios, { work, submission }, progress));
   }
-  return { title, name, correctedFrom, tasks, terminal: terminalOf(submission) };
+  return { title, name, correctedFrom, tasks };
 }
 
 /** How many places without a submission are listed, for each submission that may be graded. */
@@ -107,7 +107,7 @@ async function gradeWork(
 }
 
 async function gradeDrill(work: Of<'drill'>, submission: Submission): Promise<GradedWork> {
-  const { id, variant, inputs, diagnosis } = work;
+  const { id, version, variant, inputs, diagnosis } = work;
   const drill = drillById(id);
   if (drill === undefined) throw wrongInput('drill', () => t().unknownDrill(id));
   const shown = {
@@ -119,9 +119,8 @@ async function gradeDrill(work: Of<'drill'>, submission: Submission): Promise<Gr
   };
   if (!isOwnVariant(submission, work)) return { ...shown, solved: 'wrong-name' };
   if (diagnosis === null) return { ...shown, solved: 'no' };
-  const { shortfalls } = (
-    await judgedAttempt({ drill: id, variant, inputs, terminal: terminalOf(submission) }, diagnosis)
-  ).verdict;
+  const { shortfalls } = (await judgedAttempt({ drill: id, variant, inputs, version }, diagnosis))
+    .verdict;
   return { ...shown, shortfalls, solved: shortfalls.length === 0 ? 'yes' : 'no' };
 }
 
@@ -146,17 +145,19 @@ export function startOfChallenge(lesson: Scenario): number {
   );
 }
 
-export async function replayChallenge(
-  scenarios: Scenarios,
-  work: Pick<Of<'challenge'>, 'id' | 'moves'>,
-) {
-  const lesson = await lessonOf(scenarios, work.id);
-  if (lesson?.conclusion === undefined) throw notFound('scenario', work.id);
+/** Replays the moves in the version of the lesson that they were made in. */
+export async function replayChallenge(scenarios: Scenarios, work: ChallengeAttempt) {
+  const latest = await lessonOf(scenarios, work.id);
+  if (latest?.conclusion === undefined) throw notFound('scenario', work.id);
   const moves = work.moves.map((move, at): Command => checkCommand(move, `moves[${at}]`));
-  const { run, commands } = scenarioRun(lesson);
-  const start = startOfChallenge(lesson);
-  const track = await replayInput({ run, commands: [...commands.slice(0, start), ...moves] });
-  return { lesson, run, track, moves, start };
+  const commandsIn = (one: Scenario) => [
+    ...one.steps.slice(0, startOfChallenge(one)).map(({ command }) => command),
+    ...moves,
+  ];
+  const lesson = scenarioAt(latest, work.version, commandsIn(latest));
+  const { run } = scenarioRun(lesson);
+  const track = await replayInput({ run, commands: commandsIn(lesson) });
+  return { lesson, run, track, moves, start: startOfChallenge(lesson) };
 }
 
 /** Only built-in lessons are the same for the student and the teacher. */

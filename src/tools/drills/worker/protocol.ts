@@ -23,11 +23,18 @@ export interface GradedWork extends Result {
   readonly moves: readonly string[];
 }
 
-export interface GradedSubmission extends Pick<Attempt, 'terminal'> {
+export interface GradedSubmission {
   readonly title: string;
   readonly name: string;
   readonly correctedFrom: string | undefined;
   readonly tasks: readonly GradedWork[];
+}
+
+export interface ChallengeAttempt {
+  /** That of the lesson. */
+  readonly id: string;
+  readonly version: number;
+  readonly moves: readonly unknown[];
 }
 
 export interface DrillRequests {
@@ -47,8 +54,11 @@ export interface DrillRequests {
   frameAtTime: Call<OfRun & { elapsedMs: Ms }, Tagged<'frameAtTime', { frame: FrameIndex }>>;
 
   /** The commands of an attempt at a lesson's challenge, and a run that is never stored from such commands. */
-  challengeMoves: Call<OfRun, Tagged<'challengeMoves', { moves: readonly Command[] }>>;
-  openChallengeRun: Call<{ id: string; moves: readonly unknown[] }, Opened>;
+  challengeMoves: Call<
+    OfRun,
+    Tagged<'challengeMoves', { moves: readonly Command[]; version: number }>
+  >;
+  openChallengeRun: Call<ChallengeAttempt, Opened>;
 
   /** Grades the code of one submission. */
   submission: Call<{ code: string }, Tagged<'submission', { submission: GradedSubmission }>>;

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioLoaders } from '#content/scenario-loaders';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 import { HOMEWORK_LIMITS, type Work } from '../homework/homework-format';
 import { Scenarios } from '#worker/scenarios/scenarios';
 import { Cancelled, runAsTask } from '#worker/tasks/long-task';
 import { openTab } from '#worker/testing/worlds';
 import { csvByTask } from '../homework/grades';
+import { BROKERS, variantOf } from '../variant';
 import { gradeClass } from './grade';
 import {
   challengeWork,
@@ -29,8 +31,8 @@ async function graded(name: string, ...work: Work[]) {
 
 describe('a drill', () => {
   test('has one verdict for the student, the reveal and the teacher', async () => {
-    const { id: drill, variant, inputs, diagnosis } = solvedDrill;
-    const attempt = { drill, variant, inputs };
+    const { id: drill, version, variant, inputs, diagnosis } = solvedDrill;
+    const attempt = { drill, version, variant, inputs };
     await tab.ask({ type: 'drillScreen', ...attempt, inputs: [] });
     const { screen } = await tab.ask<'drillScreen'>({ type: 'drillScreen', ...attempt });
     expect(screen.transcript.map(({ input }) => input)).toEqual(inputs);
@@ -51,6 +53,20 @@ describe('a drill', () => {
   test('is not solved by the right diagnosis alone', async () => {
     const [task] = await graded('Ada', { ...solvedDrill, inputs: [] });
     expect(task).toMatchObject({ solved: 'no', shortfalls: ['unhealthy'] });
+  });
+
+  test('is graded in the terminal of its version', async () => {
+    const inputs = BROKERS.map(
+      (id) =>
+        `kafka-configs.sh --alter --broker ${id} --add-config leader.replication.throttled.rate=50000000,follower.replication.throttled.rate=50000000`,
+    );
+    const diagnosis = {
+      fault: 'throttle',
+      brokers: [variantOf('a-long-wait', 'Ada').roles.d],
+    } as const;
+    const work = { ...solvedDrill, id: 'a-long-wait', inputs, diagnosis };
+    const tasks = await graded('Ada', ...[1, 2, 3].map((version) => ({ ...work, version })));
+    expect(tasks.map(({ solved }) => solved)).toEqual(['no', 'yes', 'yes']);
   });
 
   test('is not replayed if it is unfinished, unknown or the variant of another name', async () => {
@@ -77,7 +93,10 @@ describe('a challenge', () => {
     expect(tasks.map(({ solved }) => solved)).toEqual(['damaged', 'damaged', 'no', 'no', 'yes']);
   });
 
-  test('keeps its grade if it was handed in before lesson 7 accepted a write ahead of the election', async () => {
+  test.each([
+    [2, ['no', 'no', 'yes']],
+    [3, ['yes', 'yes', 'yes']],
+  ])('of version %i judges a write ahead of the election in lesson 7', async (version, grades) => {
     const moves = [
       ...[1, 3, 'controller'].map((peer) => ({ type: 'disconnect', node: 2, peer })),
       { type: 'produce', acks: 'all', values: ['x'] },
@@ -91,11 +110,23 @@ describe('a challenge', () => {
     const tasks = await graded(
       'Ada',
       ...clocks.map((clock) => ({
-        ...challengeWork([...moves, clock]),
+        ...challengeWork([...moves, clock], version),
         id: 'deposed-leader-is-fenced',
       })),
     );
-    expect(tasks.map(({ solved }) => solved)).toEqual(['no', 'no', 'yes']);
+    expect(tasks.map(({ solved }) => solved)).toEqual(grades);
+  });
+
+  test.each([2, 3])('is replayed and handed in again in version %i', async (version) => {
+    const { run } = await tab.ask<'openChallengeRun'>({
+      type: 'openChallengeRun',
+      id: LESSON,
+      version,
+      moves: SOLUTION,
+    });
+    expect(run.config).toMatchObject({ kafka: { orderedConnections: version === 3 } });
+    expect(run.conclusion?.solvedAt).toEqual(expect.any(Number));
+    expect(await tab.ask({ type: 'challengeMoves' })).toMatchObject({ version, moves: SOLUTION });
   });
 
   test('hands in the moves after its start, and none of the lesson’s own', async () => {
@@ -114,6 +145,7 @@ describe('a challenge', () => {
     const { run } = await tab.ask<'openChallengeRun'>({
       type: 'openChallengeRun',
       id: LESSON,
+      version: CONTENT_VERSION,
       moves: SOLUTION,
     });
     expect(run.frames).toBe(after + 1);

@@ -10,8 +10,9 @@ import type { TrackHandle } from '#engine/track-handle';
 import type { Results } from '../homework/grades';
 import type { Roster } from '../homework/roster';
 import { HOMEWORK_LIMITS } from '../homework/homework-format';
-import type { Source } from './protocol';
+import type { ChallengeAttempt, Source } from './protocol';
 import { LinkError } from '#files/share-code';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 import { unstoredRun } from '#worker/links/write-link';
 import type { OfRun } from '#worker/protocol/index';
 import { newRun } from '#worker/runs/load-run';
@@ -55,7 +56,7 @@ export function frameAtTime({ runs }: RunContext, { runId, elapsedMs }: OfRun & 
 
 export function challengeMoves({ runs, scenarios }: RunContext, { runId }: OfRun) {
   const { run, track } = runs.get(runId).open;
-  const lesson = scenarios.cached(run.scenarioId);
+  const lesson = scenarios.cachedOf({ run, track });
   // A branch that left the lesson before its challenge is no attempt, and the lesson's own later steps are none either.
   const isAttempt =
     lesson !== null && run.kind !== 'scenario' && progressOf(lesson, track) !== null;
@@ -63,12 +64,12 @@ export function challengeMoves({ runs, scenarios }: RunContext, { runId }: OfRun
   const moves = isAttempt
     ? track.commands.slice(startOfChallenge(lesson)).slice(0, HOMEWORK_LIMITS.moves)
     : [];
-  return { type: 'challengeMoves', moves } as const;
+  return { type: 'challengeMoves', moves, version: lesson?.version ?? CONTENT_VERSION } as const;
 }
 
 export async function openChallengeRun(
   context: RunContext,
-  work: { id: string; moves: readonly unknown[] },
+  work: ChallengeAttempt,
 ): Promise<ActiveRun> {
   const { run, track, start } = await replayChallenge(context.scenarios, work);
   return opened(context, { ...run, kind: 'own' }, track, track.lastFrameOf(start));

@@ -1,5 +1,3 @@
-import { linkNameOf } from '#input/scenario-aliases';
-
 /** A step of a Kafka scenario. */
 export interface Lesson {
   readonly id: string;
@@ -14,18 +12,18 @@ export const LESSONS = {
   fencing: { id: 'follower-rejoins-the-isr', step: 'crash' },
   rejoin: { id: 'follower-rejoins-the-isr', step: 'caught up' },
   plannedStop: { id: 'rolling-restart', step: 'stop 1' },
-  restartTooEarly: { id: 'up-is-not-in-sync', step: 'up' },
+  restartTooEarly: { id: 'rolling-restart-without-waiting', step: 'up' },
   failover: { id: 'leader-failover', step: 'crash' },
   preferredLeader: { id: 'leader-failover', step: 'returns' },
   deposedLeader: { id: 'deposed-leader-is-fenced', step: 'deposed' },
-  ineligibleReplica: { id: 'fenced-and-complete', step: 'asked' },
+  ineligibleReplica: { id: 'fenced-broker-cannot-rejoin', step: 'asked' },
   truncation: { id: 'log-truncation', step: 'diverged' },
   noLeader: { id: 'unclean-leader-election', step: 'outage' },
   uncleanElection: { id: 'unclean-leader-election', step: 'offline' },
-  eligibleLeader: { id: 'the-other-copy', step: 'nobody' },
-  flapping: { id: 'in-and-out-again', step: 'resume' },
+  eligibleLeader: { id: 'elr-prevents-data-loss', step: 'nobody' },
+  flapping: { id: 'isr-flapping', step: 'resume' },
   minIsr: { id: 'acks-and-min-isr', step: 'two left' },
-  minIsrTooHigh: { id: 'more-than-there-are', step: 'start' },
+  minIsrTooHigh: { id: 'min-isr-above-replication-factor', step: 'start' },
   reassignment: { id: 'moving-a-replica', step: 'adding' },
   reassignmentEnd: { id: 'moving-a-replica', step: 'complete' },
   replicationFactor: { id: 'raising-the-replication-factor', step: 'adding' },
@@ -39,5 +37,5 @@ export const LESSONS = {
 
 /** The URL hash that opens a lesson at its step. */
 export function lessonHash({ id, step }: Lesson): string {
-  return `#/kafka/${linkNameOf(id)}/${encodeURIComponent(step)}`;
+  return `#/kafka/${id}/${encodeURIComponent(step)}`;
 }

@@ -95,7 +95,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'WARN [Producer clientId=shop] Got error produce response with correlation id 204 on topic-partition orders-1, retrying (9 attempts left). Error: REQUEST_TIMED_OUT',
     harmless: 'when',
     path: ERRORS,
-    shownIn: { scenarioId: 'timed-out-and-read', step: 'timed out' },
+    shownIn: { scenarioId: 'timed-out-write-is-readable', step: 'timed out' },
   },
   EXPIRING_RECORDS: {
     title: 'Expiring records',
@@ -112,7 +112,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'WARN [Producer clientId=shop] Got error produce response with correlation id 31 on topic-partition orders-0, retrying (9 attempts left). Error: NETWORK_EXCEPTION',
     harmless: 'when',
     path: ERRORS,
-    shownIn: { scenarioId: 'two-copies', step: 'retry' },
+    shownIn: { scenarioId: 'retry-creates-duplicate', step: 'retry' },
   },
   KAFKA_STORAGE_ERROR: {
     group: 'client',
@@ -198,7 +198,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'org.apache.kafka.common.errors.UnknownLeaderEpochException: The leader epoch in the request is newer than the epoch on the broker.',
     harmless: 'when',
     path: ERRORS,
-    shownIn: { scenarioId: 'first-fetch-of-the-term', step: 'too early' },
+    shownIn: { scenarioId: 'unknown-leader-epoch-after-failover', step: 'too early' },
   },
   REPLICA_NOT_AVAILABLE: {
     group: 'client',
@@ -448,7 +448,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'INFO Recovering 24 logs from /var/lib/kafka/data since no clean shutdown file was found',
     harmless: 'when',
     path: LOG_MANAGER,
-    shownIn: { scenarioId: 'not-on-disk', step: 'distrusted' },
+    shownIn: { scenarioId: 'unflushed-records', step: 'distrusted' },
   },
   CORRUPTED_INDEX: {
     title: 'Found a corrupted index file',
@@ -552,7 +552,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'INFO [QuorumController id=100] Rejecting AlterPartition request from node 1 for orders-0 because it specified ineligible replicas [3 (fenced)] in the new ISR [1, 2, 3].',
     harmless: 'when',
     path: REPLICATION,
-    shownIn: { scenarioId: 'fenced-and-complete', step: 'refused' },
+    shownIn: { scenarioId: 'fenced-broker-cannot-rejoin', step: 'refused' },
   },
   UNCLEAN_LEADER_ELECTION: {
     title: 'UNCLEAN partition change',
@@ -570,7 +570,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'INFO Setting new leader for topicId hdJyYkwmRjaqsbTzd2Q0NA, partition 5 to 2 using ELR.',
     harmless: 'when',
     path: CHANGE_BUILDER,
-    shownIn: { scenarioId: 'the-other-copy', step: '3 leads' },
+    shownIn: { scenarioId: 'elr-prevents-data-loss', step: '3 leads' },
   },
   CONTROLLER_LOST_LEADERSHIP: {
     title: 'Renouncing the leadership',
@@ -692,7 +692,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'org.apache.kafka.common.errors.ElectionNotNeededException: Leader election not needed for topic partition.',
     harmless: 'yes',
     path: ERRORS,
-    shownIn: { scenarioId: 'a-setting-elects-nobody', step: 'too late' },
+    shownIn: { scenarioId: 'enabling-unclean-election', step: 'too late' },
   },
   UNDER_REPLICATED_PARTITIONS: {
     title: 'UnderReplicatedPartitions',
@@ -772,6 +772,6 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     example: 'kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica 5200',
     harmless: 'when',
     path: `${CORE}server/AbstractFetcherManager.scala`,
-    shownIn: { scenarioId: 'always-behind', step: 'behind' },
+    shownIn: { scenarioId: 'fetching-follower-leaves-the-isr', step: 'behind' },
   },
 };

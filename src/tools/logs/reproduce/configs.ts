@@ -54,7 +54,8 @@ export function configsFor(goal: Goal, replicas: Brokers): readonly KafkaConfig[
       kafka: {
         ...kafkaDefaults(brokers),
         ...timesFor(lagMs, kafkaDefaults(brokers)),
-        startAtRest: true,
+        // The search makes every election itself. `withRebalancing` turns this on again where it can.
+        autoLeaderRebalance: false,
         replicas,
         uncleanLeaderElection,
         ...rules,
@@ -74,6 +75,7 @@ export function assumedIn(config: KafkaConfig, goal: Goal): readonly string[] {
       goal.uncleanElection?.value,
     ],
     ['replica.lag.time.max.ms', config.replicaLagTimeMaxMs, goal.lagTimeMs],
+    ['auto.leader.rebalance.enable', settingsOf(config).autoLeaderRebalance, true],
     ['acks', 'all', null],
   ] as const;
   return [

@@ -6,6 +6,7 @@ import { readAs } from '#files/read-file';
 import { kafka } from '#models/kafka/model';
 import { wholeOption } from '#models/kafka/testing/whole-option';
 import { sampleSize } from '#testing/sweep';
+import { newestFormat } from '#migrations/versions';
 import type { Goal, Target } from './goal';
 import { reproduce } from './reproduce';
 import { anyGoal } from './testing/any-goal';
@@ -105,6 +106,17 @@ describe('causes', () => {
   });
 });
 
+it.each([
+  ['1@0{1,2,3}', '1@0', true],
+  ['1@0{1,2,3} 2@1{2,3} 2@1{1,2,3}', '2@1', false],
+])('in minutes of flapping after %s, led by %s, leaders rebalance: %s', (start, leader, isOn) => {
+  const text = start + ` ${leader}{1,2} ${leader}{1,2,3}`.repeat(8);
+  const run = reproduced(goal(text, { lagTimeMs: 30_000 }));
+  expect(sequenceOf(run)).toBe(text.replaceAll(/@\d/g, ''));
+  expect(run.config.kafka?.autoLeaderRebalance).toBe(isOn);
+  expect(run.assumed.includes('auto.leader.rebalance.enable=false')).toBe(!isOn);
+});
+
 describe('what the run adds is counted', () => {
   it('the way to a first state that is degraded, and brokers that join one by one', () => {
     const run = reproduced(goal('3{3} 3{1,2,3}'));
@@ -166,7 +178,7 @@ it('any sequence of shrinks, rejoins, failovers and outages gives a valid run fi
     fc.property(fc.noBias(anyGoal), (wanted) => {
       const run = reproduced(wanted);
       const { config, commands } = run;
-      const text = JSON.stringify({ format: 'isrscope-run/1', config, commands });
+      const text = JSON.stringify({ format: newestFormat('run'), config, commands });
       expect(readAs('run', { text, name: null })).toMatchObject({ config, commands });
       expectToPassThrough(run, wanted.states);
     }),

@@ -7,15 +7,18 @@
 // in sync keep their length up to 150 s, or last 30 s if it is unknown. A run has one minimum ISR: if that changed in
 // the logs, the run uses the latest only if it still blocks writes.
 
+import type { Command } from '#core/command';
 import { BROKERS_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { validate } from '#input/validate';
 import { configSchema, type KafkaConfig } from '#models/kafka/config-schema';
+import { settingsOf } from '#models/kafka/defaults';
 import { assumedIn, configsFor } from './configs';
 import type { Goal } from './goal';
 import { STATES_MAX, type Reproduction } from './reproduction';
 import { legsThrough, weightOf, type Leg, type Liberties } from './search';
 import { brokersOf, waypointsOf, type Waypoint } from './targets';
+import { Trial } from './trial';
 import { verify } from './verify';
 
 /** The share of the progress that is the search. The rest is the replay. */
@@ -46,8 +49,8 @@ export function reproduce(
   }
   if (history === null) return { obstacle: { kind: 'noHistory', state: 0 }, run: null };
 
-  const { config } = history;
   const commandsOf = (legs: readonly Leg[]) => legs.flatMap(({ commands }) => commands);
+  const config = withRebalancing(history.config, commandsOf(history.legs));
   const expectedStates = history.legs.flatMap(({ partitionEpoch }, index) => {
     const target = goal.states[index];
     return target === undefined ? [] : [{ target, partitionEpoch }];
@@ -75,6 +78,17 @@ export function reproduce(
   if (matches.length === goal.states.length || isFull) return { obstacle: null, run };
   const obstacle = { kind: 'noHistory', state: matches.length } as const;
   return { obstacle, run: matches.length === 0 ? null : run };
+}
+
+/** Leaders rebalance, as by default, unless that would add an election that the evidence does not have. */
+function withRebalancing(config: KafkaConfig, commands: readonly Command[]): KafkaConfig {
+  const rebalancing = { ...config, kafka: { ...settingsOf(config), autoLeaderRebalance: true } };
+  const trial = Trial.open(rebalancing);
+  for (const command of commands) {
+    trial.give(command);
+    if (trial.hasRebalanced) return config;
+  }
+  return rebalancing;
 }
 
 /** The history that gets furthest, and among those the lightest. Null if none reaches the first state. */

@@ -20,7 +20,7 @@ type SampleConfig = Pick<KafkaConfig, 'brokers' | 'replicaLagTimeMaxMs' | 'clien
 };
 
 export interface Sample {
-  /** These two are the fields of an `isrscope-run/1` file. They have the real broker ids, but no real names. */
+  /** These two are the fields of a run file. They have the real broker ids, but no real names. */
   readonly config: SampleConfig;
   readonly commands: readonly Command[];
   /** In the order of the run's columns. `name` is the one in the run, and `effects` is empty for an unaffected one. */

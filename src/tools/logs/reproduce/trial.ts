@@ -3,6 +3,7 @@ import type { Registration } from '#core/controller-view';
 import type { BrokerId, Ms } from '#core/ids';
 import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
 import { executeCommand } from '#core/execute';
+import { cites } from '#core/why';
 import type { KafkaConfig } from '#models/kafka/config-schema';
 import type { PartitionChanged } from '#models/kafka/controller-events';
 import { isActive } from '#models/kafka/metadata-image';
@@ -14,6 +15,8 @@ import { partitionOf } from '#models/kafka/topics/scope';
 export class Trial {
   readonly commands: Command[] = [];
   readonly changes: PartitionChanged[] = [];
+  /** Whether the controller's periodic election has moved the leadership. */
+  hasRebalanced = false;
 
   private constructor(
     public state: KafkaState,
@@ -51,7 +54,9 @@ export class Trial {
     this.commands.push(command);
     for (const { event, state } of executeCommand(kafka, this.state, this.step, command)) {
       this.state = state;
-      if (event.type === 'PartitionChanged') this.changes.push(event);
+      if (event.type !== 'PartitionChanged') continue;
+      this.changes.push(event);
+      this.hasRebalanced ||= cites(event.why, 'OP-3');
     }
   }
 

@@ -84,7 +84,6 @@ function bringAbout({ topics, hasElr, faults }: Scenario): Trial {
     replicaLagTimeMaxMs: LAG_MS,
     kafka: {
       ...kafkaDefaults(BROKERS),
-      startAtRest: true,
       topics: topics.map((setup, index) => ({ name: `real${index}`, ...setup })),
       behaviour: rulesOf(hasElr ? '4.4' : '4.0'),
       brokerHeartbeatIntervalMs: 400,

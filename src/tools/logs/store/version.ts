@@ -26,5 +26,5 @@ export function judgedVersion(
 /** Whether a leader of this version caps min.insync.replicas at its number of replicas; null is unknown. */
 export function capsMinIsr(version: Setting<string> | null): boolean | null {
   const release = version?.certain === true ? apacheVersionOf(version.value) : null;
-  return release === null ? null : rulesOf(release).uncappedMinIsr !== true;
+  return release === null ? null : !rulesOf(release).uncappedMinIsr;
 }

@@ -18,8 +18,8 @@ const QUESTION: QuestionInfo = {
   answeredAt: 5,
   ask: 'Does it count?',
   choices: [
-    { answer: 'no', label: 'no', ifOnly: null, feedback: null },
-    { answer: 'yes', label: 'yes & at once', ifOnly: null, feedback: null },
+    { answer: 'no', label: 'no', feedback: null },
+    { answer: 'yes', label: 'yes & at once', feedback: null },
   ],
   right: 1,
   about: { of: 'isr' },

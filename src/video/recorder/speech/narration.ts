@@ -3,20 +3,14 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SAMPLE_RATE } from '../../encoder/protocol';
 import { printable } from '../../layout/file-text';
-import type { Line } from '../../layout/script';
 import type { RecordOptions } from '../options';
 import { progressOf } from '../progress';
 import type { Site } from '../stage';
 import { withCodecs, type Codecs } from '../video-file';
-import { findRecording, recordingName, unreadableRecording } from './recordings';
+import { findRecordings, recordingNames, unreadableRecording, type VideoLines } from './recordings';
 import { trimSilence, type Speech } from './soundtrack';
 import { spokenForm } from './spoken-forms';
 import { speak } from './voice';
-
-interface VideoLines {
-  readonly id: string;
-  readonly lines: readonly Line[];
-}
 
 export interface SpeechJob {
   readonly site: Site;
@@ -40,9 +34,8 @@ export function scriptText(videos: readonly VideoLines[], isForProgram: boolean)
   const format = isForProgram ? spokenForm : printable;
   return videos
     .flatMap(({ id, lines }) =>
-      lines.map(
-        (line, at) =>
-          `${join(folderOf(videos, id), recordingName(line, at))}\n${format(line.text)}`,
+      recordingNames(lines).map(
+        (name, at) => `${join(folderOf(videos, id), name)}\n${format(lines[at]?.text ?? '')}`,
       ),
     )
     .join('\n\n');
@@ -57,7 +50,10 @@ export async function prepareSpeech(job: SpeechJob, videos: readonly VideoLines[
   const speeches: Speech[] = [];
   const missing: string[] = [];
   let done = 0;
-  for (const { id, lines } of videos) {
+  for (const video of videos) {
+    const { id, lines } = video;
+    const names = recordingNames(lines);
+    const recordings = voice ? [] : findRecordings(audio, video, videos.length === 1);
     const speech = new Map<string, { file: string; ms: number }>();
     const folder = join(audio, folderOf(videos, id));
     let leftMs = seconds * 1_000;
@@ -67,11 +63,10 @@ export async function prepareSpeech(job: SpeechJob, videos: readonly VideoLines[
         progress.at(done);
         done += 1;
         if (leftMs <= 0) continue;
-        const name = recordingName(line, at);
         if (voice) await speak(voice, spokenForm(line.text), spoken, signal);
-        const source = voice ? spoken : findRecording([join(audio, id), folder], name);
+        const source = voice ? spoken : recordings[at];
         if (source === undefined) {
-          missing.push(join(folder, name));
+          missing.push(join(folder, names[at] ?? ''));
           continue;
         }
         const label = voice && `The speech program’s file for “${printable(line.label)}” in ${id}`;

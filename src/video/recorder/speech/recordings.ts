@@ -1,35 +1,80 @@
 /** `--audio` and `--script`: the names of a teacher's own recordings. */
 import { readdirSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
+import { stemOf } from '#i18n/file-name';
+import { mayBeOfMovedTryIt, numberedStems, upgradeRecordingFolder } from '#migrations/recordings';
 import type { Line } from '../../layout/script';
-import { fileNameOf } from '#i18n/file-name';
 
 /** In the order of preference. A file with any other extension comes last, and its content decides. */
 const EXTENSIONS = ['.wav', '.flac', '.m4a', '.mp3', '.ogg', '.opus', '.webm', '.aac'];
 
-/** Such as `03-crash.wav`. `index` counts from 0. */
-export function recordingName({ label }: Line, index: number): string {
-  return fileNameOf(`${String(index + 1).padStart(2, '0')} ${label}`, 'wav');
+export interface VideoLines {
+  readonly id: string;
+  readonly lines: readonly Line[];
+  /** The position of a Try it as the command line named it. */
+  readonly namedAt?: string | undefined;
+}
+
+/** The file of each line, such as `crash.wav`. A question is named after the step that answers it, and a repeated name is counted. */
+export function recordingNames(lines: readonly Line[]): readonly string[] {
+  const names = new Set<string>();
+  for (const [at, { label }] of lines.entries()) {
+    const answer = label === 'question' ? (lines[at + 1]?.label ?? '') : '';
+    const stem = stemOf(`${label} ${answer}`, 'step');
+    let name = `${stem}.wav`;
+    for (let count = 2; names.has(name); count += 1) name = `${stem}-${count}.wav`;
+    names.add(name);
+  }
+  return [...names];
 }
 
 /**
- * Finds a recording in any format and letter case, also under its number alone. A file with the right number and
- * another label was recorded for another step, and is not taken.
+ * The recording of each line, in any format and letter case; undefined where it is missing. It is in the video's folder
+ * below `audio`, or in `audio` itself if there is no other video.
  */
-export function findRecording(folders: readonly string[], name: string): string | undefined {
-  // Where extensions are hidden, renaming a file to `01.wav` gives `01.wav.m4a`.
-  const stemOf = (file: string): string =>
-    parse(file)
-      .name.normalize()
-      .toLowerCase()
-      .replace(/^0+|\.wav$/g, '');
-  const stems = [stemOf(name), String(parseInt(name, 10))];
-  const files = folders
-    .filter((folder) => statSync(folder, { throwIfNoEntry: false })?.isDirectory())
-    .flatMap((folder) => readdirSync(folder).map((file) => join(folder, file)))
-    .filter((file) => stems.includes(stemOf(file)) && statSync(file).isFile());
+export function findRecordings(
+  audio: string,
+  { id, lines, namedAt }: VideoLines,
+  isOnlyVideo: boolean,
+): readonly (string | undefined)[] {
+  const former = entriesOf(audio).filter((name) => upgradeRecordingFolder(name) === id);
+  const own = [id, ...former].map((name) => filesIn(join(audio, name)));
+  const loose = isOnlyVideo ? [filesIn(audio)] : [];
+  const stems = recordingNames(lines).map(stemOfFile);
+  const labels = lines.map(({ label }) => label);
+  const numbered = [...own, ...(mayBeOfMovedTryIt(id, namedAt) ? [] : loose)];
+  return stems.map((stem, at) => {
+    const named = [...own, ...loose].map((files) => bestOf(files, [stem]));
+    const earlier = numbered.map((files) => {
+      const others = files.map(stemOfFile).filter((each) => !stems.includes(each));
+      return bestOf(files, numberedStems(others, id, labels, at));
+    });
+    return [...named, ...earlier].find((file) => file !== undefined);
+  });
+}
+
+function entriesOf(folder: string): readonly string[] {
+  return statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder) : [];
+}
+
+function filesIn(folder: string): readonly string[] {
+  return entriesOf(folder)
+    .map((name) => join(folder, name))
+    .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
+}
+
+/** Where extensions are hidden, renaming a file to `title.wav` gives `title.wav.m4a`. */
+function stemOfFile(file: string): string {
+  return parse(file)
+    .name.normalize()
+    .toLowerCase()
+    .replace(/\.wav$/, '');
+}
+
+function bestOf(files: readonly string[], stems: readonly string[]): string | undefined {
+  const fitting = files.filter((file) => stems.includes(stemOfFile(file)));
   return [...EXTENSIONS, ''].flatMap((ending) =>
-    files.filter((file) => file.toLowerCase().endsWith(ending)),
+    fitting.filter((file) => file.toLowerCase().endsWith(ending)),
   )[0];
 }
 

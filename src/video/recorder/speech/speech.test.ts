@@ -1,8 +1,7 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { findRecording } from './recordings';
 import { trimSilence } from './soundtrack';
 import { spokenForm } from './spoken-forms';
 import { speak, wordsOf } from './voice';
@@ -55,27 +54,6 @@ test.each([
 ])('%s is reported', async (command, message) => {
   writeFileSync(out, 'the previous caption');
   await expect(speak(command, 'Hello.', out, signal)).rejects.toThrow(message);
-});
-
-test('a recording is found in another format or by its number, but not under another label', () => {
-  for (const file of ['01-Title.M4A', '2.wav', '03-other.wav'])
-    writeFileSync(join(folder, file), '');
-  expect(
-    ['01-title.wav', '02-start.wav', '03-crash.wav'].map((name) => findRecording([folder], name)),
-  ).toEqual([join(folder, '01-Title.M4A'), join(folder, '2.wav'), undefined]);
-});
-
-test.each([
-  [['01.aac'], '01.aac'],
-  [['01-title.caf'], '01-title.caf'],
-  [['01-title'], '01-title'],
-  [['01-title.wav.m4a'], '01-title.wav.m4a'],
-  [['01.aup3', '01.txt', '01.mp3'], '01.mp3'],
-])('among %j, the recording is %s', (files, found) => {
-  const own = mkdtempSync(join(folder, 'audio-'));
-  mkdirSync(join(own, '01'));
-  for (const file of files) writeFileSync(join(own, file), '');
-  expect(findRecording([own], '01-title.wav')).toBe(join(own, found));
 });
 
 test('Python is told to read UTF-8', async () => {

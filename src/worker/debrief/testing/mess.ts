@@ -3,7 +3,7 @@ import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
 import type { Ms } from '#core/ids';
 import { chance } from '#models/kafka/chance';
-import { newRunSettings } from '#models/kafka/defaults';
+import { kafkaDefaults } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { keysOfPartitions } from '#models/kafka/topics/key-partition';
 
@@ -119,7 +119,7 @@ export function messOf(seed: number): Mess {
     brokers,
     replicaLagTimeMaxMs: pick([10_000, 10_000, 30_000]),
     kafka: {
-      ...newRunSettings(brokers),
+      ...kafkaDefaults(brokers),
       topics: [
         {
           name: 't',

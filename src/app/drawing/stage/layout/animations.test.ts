@@ -241,7 +241,7 @@ describe('the high watermark is a minimum', () => {
   });
 
   test('and never in a version of Kafka in which it does not', async () => {
-    const frames = await framesOf('committed-alone');
+    const frames = await framesOf('minimal-commit-below-min-isr');
     const flags = frames.flatMap(({ index }) =>
       stillAt(frames, index).watermarks.flatMap(({ flag }) => flag?.tone ?? []),
     );
@@ -365,7 +365,7 @@ describe('a rejection is a comparison', () => {
     ]);
   });
 
-  test.each(['committed-alone', 'idempotent-retry', 'deposed-leader-is-fenced'])(
+  test.each(['minimal-commit-below-min-isr', 'idempotent-retry', 'deposed-leader-is-fenced'])(
     'after the append in %s, only the response fails',
     async (id) => {
       const moment = momentAt(await framesOf(id), ({ event }) => event.type === 'ProduceFailed');

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { isRefresh } from '#engine/playback/implied-transition';
 import { framesOf, momentAt, pictureOf, picturesIn } from './testing/pictures';
 
-test.each(['three-predicates', 'acked-and-lost', 'half-done-round'])(
+test.each(['isr-membership-conditions', 'acked-and-lost', 'fetch-error-blocks-replication'])(
   'each refresh in %s lights the lamps in turn, with the results of its rule',
   async (id) => {
     const frames = await framesOf(id);
@@ -25,7 +25,9 @@ test.each(['three-predicates', 'acked-and-lost', 'half-done-round'])(
 );
 
 test.each([1, 2, 3])('the highlight sweeps across condition %i during its phase', async (count) => {
-  const moment = momentAt(await framesOf('three-predicates'), ({ event }) => isRefresh(event));
+  const moment = momentAt(await framesOf('isr-membership-conditions'), ({ event }) =>
+    isRefresh(event),
+  );
   const phase = moment.frame.transition.phases.findIndex(({ evaluated }) => evaluated === count);
   const shares = [0, 0.25, 0.5, 0.75, 1].map(
     (share) => picturesIn({ ...moment, phase })(share).conditions[count - 1]?.lit,
@@ -35,7 +37,7 @@ test.each([1, 2, 3])('the highlight sweeps across condition %i during its phase'
 
 test('under a question about the ISR, the lamps have their numbers and no result', async () => {
   const { conditions } = pictureOf(
-    momentAt(await framesOf('three-predicates'), ({ isIsrAsked }) => isIsrAsked === true),
+    momentAt(await framesOf('isr-membership-conditions'), ({ isIsrAsked }) => isIsrAsked === true),
   );
   expect(conditions.map(({ state, texts }) => `${state} ${texts[1]?.text}`)).toEqual([
     'open lag 1 ≤ 1?',
@@ -46,7 +48,7 @@ test('under a question about the ISR, the lamps have their numbers and no result
 
 test('each waiting write shows the replicas that it captured', async () => {
   const { lanes } = pictureOf(
-    momentAt(await framesOf('captured-set'), ({ view }) => view.waiters.length === 2),
+    momentAt(await framesOf('isr-captured-at-append'), ({ view }) => view.waiters.length === 2),
   );
   expect(lanes[0]?.details.map(({ text }) => text)).toEqual([
     'Captured for “a”: {1, 2, 3}',

@@ -118,7 +118,7 @@ describe('a still says what has changed', () => {
   });
 
   test('when a log is truncated', async () => {
-    const picture = pictureOf(momentAt(await framesOf('cut-off-leader'), is('LogTruncated')));
+    const picture = pictureOf(momentAt(await framesOf('isolated-leader'), is('LogTruncated')));
     const cells = picture.lanes[0]?.cells ?? [];
     expect(cells.filter(({ truncated }) => truncated).map(({ text }) => text)).toEqual(['b', 'c']);
     expect(notesOf(picture, 'truncation')).toEqual(['Truncated to offset 1']);
@@ -169,7 +169,7 @@ describe('messages', () => {
   });
 
   test('the messages beside a selected one stay selectable, and keep their order', async () => {
-    const moment = momentAt(await framesOf('second-fetch'), ({ index }) => index === 5);
+    const moment = momentAt(await framesOf('commit-takes-two-fetches'), ({ index }) => index === 5);
     const [first, second] = selectable(pictureOf(moment));
     expect(selectable(pictureOf(moment, DESKTOP, defined(second)))).toEqual([first, second]);
   });
@@ -203,7 +203,7 @@ describe('a rejection names the error, the request and both epochs', () => {
   }
 
   test.each([
-    ['planned-move', 'Fetch', ['broker 2', 'broker 1']],
+    ['preferred-election-loses-record', 'Fetch', ['broker 2', 'broker 1']],
     ['shrink-recover-fence', 'Produce', ['producer', 'broker 2']],
   ])('in %s', async (id, request, owners) => {
     expectFenced(
@@ -257,7 +257,7 @@ describe('a rejection names the error, the request and both epochs', () => {
 
   test('but a timeout after the append is an ordinary response', async () => {
     const picture = pictureOf(
-      momentAt(await framesOf('timed-out-and-read'), fails('REQUEST_TIMED_OUT')),
+      momentAt(await framesOf('timed-out-write-is-readable'), fails('REQUEST_TIMED_OUT')),
     );
     expect(picture.requests).toMatchObject([{ form: 'sign', tone: 'bad', angle: 0 }]);
     expect(picture.gates.filter(({ tone }) => tone === 'bad')).toEqual([]);

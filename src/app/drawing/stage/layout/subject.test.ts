@@ -235,7 +235,7 @@ describe('what a caption names is in the picture', () => {
   });
 
   test('records that are not flushed', async () => {
-    const picture = await stillAt('not-on-disk', 'acked');
+    const picture = await stillAt('unflushed-records', 'acked');
     expect(picture.lanes.map(({ unflushed }) => unflushed !== null)).toEqual([true, true, true]);
     expect(notesIn(picture)[2]).toBe('3 only in memory 0 flushed to disk');
   });

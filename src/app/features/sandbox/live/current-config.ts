@@ -68,7 +68,7 @@ export function withPlaced(config: ClusterConfig, placed: readonly LiveTopic[]):
     const minInsyncReplicas = Math.min(live.minInsyncReplicas, replicationFactor);
     return { ...live, minInsyncReplicas, replicationFactor };
   });
-  const kafka = { ...config.kafka, topics, startAtRest: true };
+  const kafka = { ...config.kafka, topics };
   // It names replicas that may now be on other brokers.
   delete kafka.secondLogDir;
   return { ...config, kafka };

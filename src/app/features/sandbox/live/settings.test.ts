@@ -3,7 +3,7 @@ import { CONTROL_KINDS } from '#core/control';
 import twoTopics from '#content/course/topic-across-brokers.md';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
-import { newRunSettings } from '#models/kafka/defaults';
+import { kafkaDefaults } from '#models/kafka/defaults';
 import { openTrack } from '#models/load';
 import { frameData } from '#worker/frames/frame-data';
 import { controlLinesOf } from '../controls/control-lines';
@@ -166,7 +166,7 @@ describe('with two topics', () => {
     openTrack('kafka', {
       ...twoTopics.config,
       clients: { producers: [], consumers: [] },
-      kafka: { ...newRunSettings([1, 2, 3, 4]), topics },
+      kafka: { ...kafkaDefaults([1, 2, 3, 4]), topics },
     });
   const changeOf = (track: TrackHandle, label: string, frame = lastFrame(track)) => {
     const choices = settingsOf(track, frame).flatMap((setting) => setting.choices);

@@ -12,7 +12,7 @@ function parts([from, to]: Stroke, [one, other]: Stroke): boolean {
 }
 
 test.each(SIZES)('replies that arrive as they left do not cross, at $name', async (size) => {
-  const [page] = await pagesOf(await played('two-clocks'), size);
+  const [page] = await pagesOf(await played('session-timeout-versus-lag-time'), size);
   const replies = (page === undefined ? [] : sceneOf(page.data, page.layout).arrows).filter(
     ({ journey }) => journey.kind === 'FetchReply' && journey.sent.frame < 7,
   );

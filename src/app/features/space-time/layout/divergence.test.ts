@@ -4,7 +4,7 @@ import { sceneOf } from './scene';
 import { played, SIZES, sizeFor } from './testing/pages';
 
 test('a log is marked as differing only where it differs from the leader’s', async () => {
-  const run = await played('three-histories');
+  const run = await played('divergence-in-equal-length-logs');
   const marks = [];
   // A page says each difference once, so every frame gets a page of its own.
   for (let from = 0; from < run.frames; from += 1) {

@@ -10,7 +10,12 @@ import { sceneOf, type Scene } from './scene';
 import { pagesOf, played, SIZES } from './testing/pages';
 import { crosses, labelBox, type Stroke, type Label } from './labels';
 
-const SCENARIOS = ['slow-follower', 'leader-crash', 'a-late-answer', 'cut-to-high-watermark'];
+const SCENARIOS = [
+  'slow-follower',
+  'leader-crash',
+  'stale-fetch-response',
+  'truncation-to-high-watermark',
+];
 
 function overlap(one: Box, other: Box): boolean {
   return (

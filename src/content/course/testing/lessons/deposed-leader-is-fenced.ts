@@ -1,6 +1,6 @@
 import type { Attempts } from '../attempts';
 import { crash, isolate, produce, produceTo, type Clicks } from '../clicks';
-import { sentBefore, type Rule } from '../try-rule';
+import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
   right: [['disconnect 2 holds=true', 'produce x broker=2']],
@@ -24,14 +24,8 @@ export const clicks: Clicks = [
   ],
 ];
 
-export const tryRule: Rule = (ms, acks) => {
-  if (ms <= 9_000) return ['Stays the leader', 0];
-  if (acks === 'all') return ['Deposed, nothing acknowledged', 0];
-  return ['Deposed, and loses records', sentBefore(ms, [1_500, 5_500, 9_500, 13_500])];
-};
-
 /** A heartbeat is sent just before the fault, and the session lasts for 9 s. */
-export const secondTryRule: Rule = (ms) =>
+export const tryRule: Rule = (ms) =>
   ms <= 9_000 ? ['Same epoch, accepted', 1] : ['Old epoch, fenced', 0];
 
 export const golden = `

@@ -22,10 +22,8 @@ export const clicks: Clicks = [
   [[pause(2), produce('1')], RIGHT, 'Produce 1 more record.'],
 ];
 
-export const tryRule: Rule = (ms) => [ms === 0 ? 'Keeps up' : 'Falls behind', ms / 1_000];
-
 /** The request takes 2 ms, and the responses to the two waiting fetches 5 ms and 12 ms more. */
-export const secondTryRule: Rule = (ms, paused) => {
+export const tryRule: Rule = (ms, paused) => {
   const copies = [2, 7, paused === '1' ? Infinity : 14].filter((at) => at <= ms).length;
   return [['Not there yet', 'Leader only', 'Two copies'][copies] ?? 'Three copies', copies];
 };

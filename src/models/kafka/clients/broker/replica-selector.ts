@@ -24,7 +24,7 @@ export function preferredReadReplica(
   const { image } = brokerState(state, leader);
   const [best] = leading.remotes
     .filter(
-      ({ brokerId, logEndOffset, logStartOffset = 0 }) =>
+      ({ brokerId, logEndOffset, logStartOffset }) =>
         isInRack(brokerId) &&
         leading.isr.includes(brokerId) &&
         registrationOf(image, brokerId)?.fenced === false &&

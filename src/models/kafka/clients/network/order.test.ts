@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClientConfig } from '#core/clients-view';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
-import { kafkaDefaults, newRunSettings } from '../../defaults';
+import { kafkaDefaults } from '../../defaults';
 import { explainMessage } from '../../explain/message';
 import { lostRequest } from '../../explain/why-not/obstacles';
 import { messagesIn } from '../../in-flight';
@@ -16,7 +16,7 @@ const acknowledged = ({ events }: Player) =>
   events.flatMap((event) => (event.type === 'RecordAcknowledged' ? [event.value] : []));
 const withheld = ({ events }: Player) => events.filter(({ why }) => why.rule === 'PC-17');
 
-function start(config: ClientConfig = {}, kafka = newRunSettings([1, 2, 3])): Player {
+function start(config: ClientConfig = {}, kafka = kafkaDefaults([1, 2, 3])): Player {
   const producers = ['p', 'other'].map((client) => ({ client, config }));
   return play({ ...configOf({ minIsr: 2, kafka }), clients: { producers, consumers: [] } }, [
     clock(2_000),
@@ -40,10 +40,10 @@ function sendUntil(player: Player, value: string, kind: string) {
 }
 
 it.each([
-  ['no duplicate in a new run', newRunSettings, 0],
-  ['a duplicate without orderedConnections', kafkaDefaults, 1],
-])('a lost response and five more records cause %s', (_, settings, duplicated) => {
-  const player = start({}, settings([1, 2, 3]));
+  ['no duplicate in a new run', true, 0],
+  ['a duplicate without orderedConnections', false, 1],
+])('a lost response and five more records cause %s', (_, orderedConnections, duplicated) => {
+  const player = start({}, { ...kafkaDefaults([1, 2, 3]), orderedConnections });
   take(
     player,
     { type: 'setLink', from: 1, to: 'client', state: 'cut' },

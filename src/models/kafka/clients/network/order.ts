@@ -25,8 +25,7 @@ function openConnections({ clients }: KafkaState): readonly Connection[] {
 
 /** The id of the ordered connection that carries a new message. A response on a closed connection has none. */
 export function orderedConnectionOf(state: KafkaState, content: Content): number | undefined {
-  if (state.settings.orderedConnections !== true || clientNameOf(content) === undefined)
-    return undefined;
+  if (!state.settings.orderedConnections || clientNameOf(content) === undefined) return undefined;
   if ('connection' in content) return content.connection;
   return openConnections(state).find(({ requests }) =>
     requests.some(({ id }) => 'request' in content && id === content.request),
@@ -43,7 +42,7 @@ export function gapBefore(
   state: KafkaState,
   { id, to, connection }: Message,
 ): StreamGap | undefined {
-  return state.clients?.gaps?.find(
+  return state.clients?.gaps.find(
     (gap) => gap.connection === connection && gap.to === to && gap.message < id,
   );
 }
@@ -74,5 +73,5 @@ export function gapsAfterLoss(state: KafkaState, lost: Message): readonly Stream
 }
 
 export function hasGap({ clients }: KafkaState, { id }: Connection): boolean {
-  return clients?.gaps?.some(({ connection }) => connection === id) ?? false;
+  return clients?.gaps.some(({ connection }) => connection === id) ?? false;
 }

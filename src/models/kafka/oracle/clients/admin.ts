@@ -45,7 +45,7 @@ export function deleteRecords(driver: Driver, before: Offset): object {
     const isLost = (): boolean =>
       !messagesIn(driver.state.inFlight).some(({ content }) =>
         content.kind.startsWith('DeleteRecords'),
-      ) && replicasOf(driver.state).every(({ leading }) => (leading?.deletions?.size ?? 0) === 0);
+      ) && replicasOf(driver.state).every(({ leading }) => (leading?.deletions.size ?? 0) === 0);
     waitUntil(
       driver,
       'the deletion',

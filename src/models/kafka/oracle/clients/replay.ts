@@ -31,6 +31,7 @@ export function recordedConfig(
     startMs: START_MS,
     kafka: {
       ...kafkaDefaults(brokers),
+      autoLeaderRebalance: false,
       ...ofTopics,
       replicaFetchWaitMaxMs: cluster.replicaFetchWaitMaxMs,
       brokerSessionTimeoutMs: cluster.sessionTimeoutMs,

@@ -9,6 +9,7 @@
   import { parseSaved } from '#app/ui/saved-work/parse';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { learnEntries } from '#app/features/learn/entries.svelte.ts';
+  import { CONTENT_VERSION } from '#migrations/scenario-versions';
   import { DRAFT_KEY, draftSchema } from './draft';
   import LinkField from './LinkField.svelte';
   import t from '#texts/homework';
@@ -29,7 +30,9 @@
   ] as const);
   const tasks = $derived(
     groups.flatMap(({ kind, all }) =>
-      all.filter(({ id }) => chosen[kind].includes(id)).map(({ id }) => ({ kind, id })),
+      all
+        .filter(({ id }) => chosen[kind].includes(id))
+        .map(({ id }) => ({ kind, id, version: CONTENT_VERSION })),
     ),
   );
   let code = $state('');
@@ -45,11 +48,9 @@
 
   function writeCode(): () => void {
     let isCurrent = true;
-    void codeOf({ format: 'isrscope-homework/2', title: chosen.title.trim(), tasks }).then(
-      (written) => {
-        if (isCurrent) code = written;
-      },
-    );
+    void codeOf({ title: chosen.title.trim(), tasks }).then((written) => {
+      if (isCurrent) code = written;
+    });
     return () => (isCurrent = false);
   }
 </script>

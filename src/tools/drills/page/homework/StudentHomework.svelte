@@ -45,14 +45,14 @@
 
 {#if savedWork.isFailing}<p class="callout" role="alert">{t().unsaved}</p>{/if}
 
-{#if drill !== undefined && name !== ''}
+{#if task !== undefined && drill !== undefined && name !== ''}
   {#key `${drill.id} ${name}`}
     <DrillFrame
       title={drillTexts()[`${drill.id}.title`]}
       detail={drills().version(drill.version)}
       back={{ href: hash, label: t().back }}
     >
-      <Drill {drill} record={student.drill(homework, drill.id)}>
+      <Drill {drill} record={student.drill(task)}>
         <a href={hash}>{t().back}</a>
       </Drill>
     </DrillFrame>

@@ -44,18 +44,13 @@
   {#key open}
     <DrillFrame title={open.title} detail={name} back={{ href: hash, label: t().allTasks }}>
       {#if work.kind === 'challenge'}
-        <Replay request={{ type: 'openChallengeRun', id: work.id, moves: work.moves }} />
+        {@const { id, version, moves } = work}
+        <Replay request={{ type: 'openChallengeRun', id, version, moves }} />
       {:else if drill !== undefined && work.diagnosis !== null}
-        {@const { variant, inputs, diagnosis } = work}
+        {@const { version, variant, inputs, diagnosis } = work}
         <Reveal
           {drill}
-          attempt={{
-            drill: drill.id,
-            variant,
-            inputs,
-            diagnosis,
-            terminal: submission.value?.terminal,
-          }}
+          attempt={{ drill: drill.id, version, variant, inputs, diagnosis }}
           metrics={defaultMetrics(drill)}
         />
       {/if}

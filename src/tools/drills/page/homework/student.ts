@@ -10,39 +10,40 @@ import { FIT, fitOf, isCorrection, spellingsOf } from '../../homework/names';
 import { DrillRecord } from '../drill-record';
 import { parseSaved } from '#app/ui/saved-work/parse';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
+import { whole } from '#input/schemas';
+import { upgradeChallengeRecord } from '#migrations/homework';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 
 export const HOMEWORK_FORMAT = 'isrscope.homework/1';
 export const CORRECTION_FORMAT = 'isrscope.homework-name/1';
 
 export const correctionSchema = v.object({ typed: nameSchema, corrected: nameSchema });
 
-const SUBMISSION_FORMATS = {
-  'isrscope-homework/1': 'isrscope-submission/1',
-  'isrscope-homework/2': 'isrscope-submission/2',
-} as const;
-
-export const challengeSchema = v.object({
+const recordSchema = v.object({
+  /** That of the lesson in which the moves were made. */
+  version: whole(1),
   moves: v.array(v.unknown()),
   attempts: countSchema,
   hints: countSchema,
   /** Every attempt is a run of its own. */
   runId: v.string(),
   /** The attempts that were begun under this name. No other counts for it. */
-  attemptIds: v.optional(v.array(v.string())),
+  attemptIds: v.array(v.string()),
   /** Keeps later attempts from replacing the moves. It is never handed in. */
   isSolved: v.boolean(),
 });
 
-type ChallengeRecord = v.InferOutput<typeof challengeSchema>;
+export const challengeSchema = v.pipe(
+  v.unknown(),
+  v.transform(upgradeChallengeRecord),
+  recordSchema,
+);
+
+type ChallengeRecord = v.InferOutput<typeof recordSchema>;
 
 function parseChallenge(text: string | null): ChallengeRecord {
-  const fresh = { moves: [], attempts: 0, hints: 0, runId: '', isSolved: false };
-  return parseSaved(text, challengeSchema) ?? fresh;
-}
-
-/** Releases up to 0.6 name only the last attempt. */
-function attemptsIn({ attemptIds, runId }: ChallengeRecord): string[] {
-  return attemptIds ?? [runId].filter(Boolean);
+  const fresh = { moves: [], attempts: 0, hints: 0, runId: '', attemptIds: [], isSolved: false };
+  return parseSaved(text, challengeSchema) ?? { version: CONTENT_VERSION, ...fresh };
 }
 
 /** Joins the records of two browsers. A solution comes first, and then this browser's attempt. Both attempts remain as runs. */
@@ -50,14 +51,13 @@ export function combineChallenges(ourText: string, theirText: string): string {
   const [ours, theirs] = [parseChallenge(ourText), parseChallenge(theirText)];
   if (ours.isSolved) return ourText;
   if (theirs.isSolved) return theirText;
-  return JSON.stringify({
+  const combined = JSON.stringify({
     ...(ours.moves.length === 0 ? theirs : ours),
     attempts: Math.max(ours.attempts, theirs.attempts),
     hints: Math.max(ours.hints, theirs.hints),
-    attemptIds: theirs.attemptIds
-      ? [...new Set([ours, theirs].flatMap(attemptsIn))]
-      : ours.attemptIds,
+    attemptIds: [...new Set([...ours.attemptIds, ...theirs.attemptIds])],
   });
+  return combined === JSON.stringify(ours) ? ourText : combined;
 }
 
 export class Student {
@@ -94,29 +94,28 @@ export class Student {
     return fitOf(spellingsOf(name), spellingsOf(this.name)) > FIT.none;
   }
 
-  drill(homework: Homework, id: string, name = this.typedName): DrillRecord {
-    return new DrillRecord(id, name, this.scope, homework);
+  drill({ id, version }: Task, name = this.typedName): DrillRecord {
+    return new DrillRecord(id, name, this.scope, version);
   }
 
   hasMade(id: string, attemptId: string): boolean {
-    return attemptsIn(parseChallenge(savedWork.read(this.keyOf(id)))).includes(attemptId);
+    return parseChallenge(savedWork.read(this.keyOf(id))).attemptIds.includes(attemptId);
   }
 
   beginAttempt(id: string, attemptId: string): void {
-    this.updateChallenge(id, (last) => ({ attemptIds: [...attemptsIn(last), attemptId] }));
+    this.updateChallenge(id, (last) => ({ attemptIds: [...last.attemptIds, attemptId] }));
   }
 
   /** Does nothing if the attempt is another student's, as it is after a change of name. */
   saveAttempt(
     id: string,
     attemptId: string,
-    attempt: Pick<ChallengeRecord, 'moves' | 'runId' | 'isSolved'>,
+    attempt: Pick<ChallengeRecord, 'version' | 'moves' | 'runId' | 'isSolved'>,
   ): void {
     if (!this.hasMade(id, attemptId)) return;
     this.updateChallenge(id, (last) => ({
       ...attempt,
       attempts: last.attempts + Number(last.runId !== attempt.runId),
-      attemptIds: attemptsIn(last),
     }));
   }
 
@@ -133,12 +132,11 @@ export class Student {
     });
   }
 
-  submission(homework: Homework): Submission {
-    const { format, title, tasks } = homework;
+  submission({ title, tasks }: Homework): Submission {
     const { name, typedName } = this;
     const correction = isSameName(name, typedName) ? {} : { correctedFrom: typedName };
-    const work = tasks.map((task) => this.workOn(homework, task, typedName));
-    return { format: SUBMISSION_FORMATS[format], title, name, ...correction, work };
+    const work = tasks.map((task) => this.workOn(task, typedName));
+    return { title, name, ...correction, work };
   }
 
   private get typedName(): string {
@@ -162,14 +160,17 @@ export class Student {
   }
 
   private hasWork(homework: Homework, name: string): boolean {
-    const work = homework.tasks.map((task) => this.workOn(homework, task, name));
+    const work = homework.tasks.map((task) => this.workOn(task, name));
     return work.some(({ attempts, hints }) => attempts + hints > 0);
   }
 
-  private workOn(homework: Homework, { kind, id }: Task, name: string): Work {
-    if (kind === 'drill') return this.drill(homework, id, name).work;
-    const { moves, attempts, hints } = parseChallenge(savedWork.read(this.keyOf(id, name)));
-    return { kind, id, moves, attempts, hints };
+  private workOn(task: Task, name: string): Work {
+    const { kind, id } = task;
+    if (kind === 'drill') return this.drill(task, name).work;
+    const { version, moves, attempts, hints } = parseChallenge(
+      savedWork.read(this.keyOf(id, name)),
+    );
+    return { kind, id, version, moves, attempts, hints };
   }
 
   private keyOf(id: string, name = this.typedName): string {

@@ -32,7 +32,7 @@ export const kafkaConfigs: Program = (args, host) => {
     broker: true,
     'add-config': true,
     'delete-config': true,
-    ...(host.terminal >= 2 && { all: false }),
+    ...(!host.isFirstTerminal && { all: false }),
   });
   const action = oneOf(flags, ['describe', 'alter']);
   const selector = oneOf(flags, ['entity-type', 'topic', 'broker']);
@@ -47,7 +47,7 @@ export const kafkaConfigs: Program = (args, host) => {
     const lines = (type === 'topics' ? describeTopics : describeBrokers)(snapshot, name, isAll);
     return isAll ? [...lines, t().someDefaults] : lines;
   }
-  if (type === 'brokers' && host.terminal < 2) throw new TerminalError(t().onlyTopicsChange);
+  if (type === 'brokers' && host.isFirstTerminal) throw new TerminalError(t().onlyTopicsChange);
   if (name === undefined) throw new TerminalError(t().missingFlag('--entity-name'));
   const entity = type === 'topics' ? `topic ${name}` : `broker ${brokerCalled(name)}`;
   const changes = [
@@ -66,8 +66,8 @@ export const kafkaConfigs: Program = (args, host) => {
   return [`Completed updating config for ${entity}.`];
 };
 
-function topicSettings({ terminal }: Host): string[] {
-  return Object.keys(terminal < 2 ? DEFAULTS : TOPIC_DEFAULTS);
+function topicSettings({ isFirstTerminal }: Host): string[] {
+  return Object.keys(isFirstTerminal ? DEFAULTS : TOPIC_DEFAULTS);
 }
 
 function check([, name, value]: Change, known: readonly string[]): void {

@@ -85,7 +85,7 @@ export function unthrottling(topics: readonly string[]): Change[] {
 
 /** Brings the model's throttle in line with the stored settings. */
 export function applyThrottle(host: Host): void {
-  if (host.terminal < 2) return;
+  if (host.isFirstTerminal) return;
   const snapshot = host.snapshot();
   const { overrides, partitions } = snapshot;
   const inForce = partitions.find(({ view }) => view.throttle)?.view.throttle?.bytesPerSecond;

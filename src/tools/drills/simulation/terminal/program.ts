@@ -14,8 +14,8 @@ export type Change = readonly [entity: string, name: string, value: string | nul
 export interface Host {
   readonly version: string;
   readonly files: Map<string, string>;
-  /** See `TERMINAL_VERSION`. */
-  readonly terminal: number;
+  /** See `drillRulesAt`. A line that did nothing in an attempt must not act in its replay. */
+  readonly isFirstTerminal: boolean;
   snapshot(): Snapshot;
   /** Changes what the tools describe. The model changes only through `act`. */
   store(changes: readonly Change[]): void;

@@ -138,7 +138,7 @@ function verify(moves: readonly Move[], snapshot: Snapshot, host: Host): string[
 function cancel(moves: readonly Move[], snapshot: Snapshot, host: Host): string[] {
   const active = moves.filter(({ from }) => from.isReassigning);
   const noneActive = 'None of the specified partition reassignments are active.';
-  if (active.length === 0 && host.terminal < 2) return [noneActive];
+  if (active.length === 0 && host.isFirstTerminal) return [noneActive];
   const isRejected = host
     .act(
       active.map(({ from: { topic, partition } }) => ({

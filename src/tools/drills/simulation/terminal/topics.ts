@@ -27,7 +27,7 @@ export const kafkaTopics: Program = (args, host) => {
   });
   const action = oneOf(flags, ['describe', 'list']);
   const snapshot = connect(host);
-  const partitions = (host.terminal < 2 ? partitionsIn : matching)(snapshot, flags.topic);
+  const partitions = (host.isFirstTerminal ? partitionsIn : matching)(snapshot, flags.topic);
   if (action === 'list') return topicsOf({ ...snapshot, partitions }).sort();
   const filters = Object.entries(FILTERS).filter(([name]) => name in flags);
   if (filters.length > 0)

@@ -1,3 +1,6 @@
+import { shortHash } from '#core/short-hash';
+import { compress } from '#files/link-code';
+import { CONTENT_VERSION } from '#migrations/scenario-versions';
 import { DRILLS } from '../../content/drills';
 import { faultOf, type Drill } from '../../drill';
 import { variantOf } from '../../variant';
@@ -17,16 +20,31 @@ export const SOLUTION = [
 export function drillWork(variant: string) {
   const { brokers, fix } = DRILL.script(variantOf(DRILL.id, variant));
   const diagnosis = { fault: faultOf(DRILL), brokers };
-  const reported = { attempts: 2, hints: 1 };
+  const reported = { version: CONTENT_VERSION, attempts: 2, hints: 1 };
   return { kind: 'drill', id: DRILL.id, ...reported, variant, inputs: fix, diagnosis } as const;
 }
 
-export function challengeWork(moves: readonly unknown[]) {
-  return { kind: 'challenge', id: LESSON, attempts: 1, hints: 0, moves } as const;
+export function challengeWork(moves: readonly unknown[], version = CONTENT_VERSION) {
+  return { kind: 'challenge', id: LESSON, version, attempts: 1, hints: 0, moves } as const;
+}
+
+/** The code of a link with any text, such as one that another release wrote. */
+export async function codeOfText(text: string, mark = 'z1'): Promise<string> {
+  const body = `${mark}.${await compress(text)}`;
+  return `${body}.${shortHash(body)}`;
+}
+
+/** The code of a link in a format whose tasks have no version. */
+export function earlierCode(format: string, content: object): Promise<string> {
+  return codeOfText(
+    JSON.stringify({ format, ...content }, (key, value: unknown) =>
+      key === 'version' ? undefined : value,
+    ),
+  );
 }
 
 export function submissionCode(name: string, ...work: Work[]): Promise<string> {
-  return codeOf({ format: 'isrscope-submission/1', title: 'Week 1', name, work });
+  return codeOf({ title: 'Week 1', name, work });
 }
 
 export async function submissionLink(name: string, ...work: Work[]): Promise<string> {

@@ -6,6 +6,7 @@ import { readAs } from '#files/read-file';
 import { kafka } from '#models/kafka/model';
 import type { KafkaState } from '#models/kafka/state';
 import { everyPartition, partitionOf, topicConfigOf } from '#models/kafka/topics/scope';
+import { newestFormat } from '#migrations/versions';
 import type { Cluster } from '../../cluster/cluster';
 import { whatIf } from '../../cluster/what-if';
 import type { Brokers } from '../../evidence';
@@ -54,7 +55,7 @@ export function effectsBetween(
 
 /** The sample as the page opens it, through a run file. */
 export function runOf({ config, commands }: Sample) {
-  const text = JSON.stringify({ format: 'isrscope-run/1', modelId: 'kafka', config, commands });
+  const text = JSON.stringify({ format: newestFormat('run'), modelId: 'kafka', config, commands });
   return readAs('run', { text, name: null });
 }
 

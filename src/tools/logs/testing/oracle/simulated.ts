@@ -142,7 +142,6 @@ function configOf(version: Generation, seed: number): KafkaConfig {
       uncleanLeaderElection: topic.name === 'clicks' && seed % 3 === 0,
     })),
     behaviour: rulesOf(version),
-    startAtRest: true,
     showRoutine: true,
     ...(Number.parseFloat(version) >= 3.7 && { logDirs: [2, 2, 2, 2] }),
   };

@@ -1,0 +1,65 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { RELEASE_0_6 } from '#compatibility/release-0-6';
+import { cli, withRecorder } from '#cli/testing/terminal';
+import { singleFilePath } from '#input/single-file-path';
+import { inGuides } from '#testing/guides';
+import { optionsOf } from '#video/recorder/options';
+import manifest from '../package.json' with { type: 'json' };
+
+const folder = mkdtempSync(join(tmpdir(), 'isrscope-guides-'));
+const exampleIn = (guide: string, block: RegExp) =>
+  block.exec(readFileSync(`docs/${guide}.md`, 'utf8'))?.[1] ?? '';
+
+/** The files that the guides expect their reader to have. */
+const FILES: Record<string, string> = {
+  'crash.json': exampleIn('break-a-cluster', /```json\n(.*?)```/s),
+  'failover.md': exampleIn('write-a-lesson', /````markdown\n(.*?)````/s),
+  'my-talk.playlist.json': RELEASE_0_6.text('talk.playlist.json'),
+  'class.csv': RELEASE_0_6.text('class.csv'),
+  'emails.mbox': readFileSync('src/tools/drills/homework/samples/multipart.mbox', 'utf8'),
+  [singleFilePath('en')]: '<script type="text/plain" id="isrscope-subject"></script>',
+};
+
+beforeAll(() => {
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+});
+
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+/** Painting needs a browser, so the recorder only reads its options and finds what is named. */
+const installation = {
+  singleFileFolder: () => Promise.resolve(folder),
+  ...withRecorder({
+    record: async (args, resolveNames) => {
+      await resolveNames(optionsOf([...args]).scenarios);
+      return 0;
+    },
+    exportDeck: () => Promise.resolve({ content: new Uint8Array(), warnings: [] }),
+  }),
+};
+
+const commands = [
+  ...inGuides(/(?<=npm run -s cli -- )[^`|>\n]+/g),
+  ...inGuides(/(?<=npm run )record -- [^`\n]+/g).map((line) => line.replace(' --', '')),
+];
+
+test('the guides show only scripts that exist', () => {
+  const scripts = inGuides(/(?<=npm run (?:-s )?)\w[\w:]*/g);
+  expect(scripts).toContain('record');
+  expect(Object.keys(manifest.scripts)).toEqual(expect.arrayContaining([...scripts]));
+});
+
+test.each(commands)('isrscope %s is accepted', async (line) => {
+  const words = (line.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', ''));
+  const args = words.map((word, at) =>
+    word in FILES || words[at - 1] === '--out' ? join(folder, word) : word,
+  );
+  const { code, stderr } = await cli(args, '', installation);
+  // The examples of these two show a negative verdict.
+  expect(code, stderr).toBe(/^(check|what-if) /.test(line) ? 1 : 0);
+});
