@@ -42,7 +42,10 @@ async function workIn(link: string) {
   const versioned = work.map((each) =>
     each.kind === 'drill'
       ? each
-      : { ...each, version: each.moves.length === 0 ? null : Math.max(2, each.version) },
+      : {
+          ...each,
+          contentVersion: each.moves.length === 0 ? null : Math.max(2, each.contentVersion),
+        },
   );
   return { ...submission, work: versioned };
 }

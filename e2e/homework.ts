@@ -3,7 +3,7 @@ import { codeOf } from '#tools/drills/homework/homework-format';
 
 /** The route of a homework with one drill. */
 export async function homeworkHash(): Promise<string> {
-  const tasks = [{ kind: 'drill', id: 'paged-again', version: 3 }] as const;
+  const tasks = [{ kind: 'drill', id: 'paged-again', contentVersion: 3 }] as const;
   return `#/homework/${await codeOf({ title: '', tasks })}`;
 }
 

@@ -5,13 +5,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RELEASE_0_6 } from '#compatibility/release-0-6';
 import { cli, withRecorder } from '#cli/testing/terminal';
 import { singleFilePath } from '#input/single-file-path';
-import { inGuides } from '#testing/guides';
+import { exampleIn, inGuides } from '#testing/guides';
 import { optionsOf } from '#video/recorder/options';
 import manifest from '../package.json' with { type: 'json' };
 
 const folder = mkdtempSync(join(tmpdir(), 'isrscope-guides-'));
-const exampleIn = (guide: string, block: RegExp) =>
-  block.exec(readFileSync(`docs/${guide}.md`, 'utf8'))?.[1] ?? '';
 
 /** The files that the guides expect their reader to have. */
 const FILES: Record<string, string> = {

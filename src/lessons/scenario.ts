@@ -10,7 +10,7 @@ export { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './lesson-names';
  */
 export type Scenario = Output<typeof lessonSchema> & {
   /** Which earlier version of a built-in scenario this is. Absent: today's. */
-  readonly version?: number;
+  readonly contentVersion?: number;
   /** How an earlier version graded its challenge. */
   readonly grading?: {
     readonly alsoSolvedBy: readonly Milestone[] | null;

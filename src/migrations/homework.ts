@@ -1,6 +1,6 @@
 /** Homework, submissions and the stored work on them, before their validation. */
 import { isObject } from '#core/fields';
-import { NEWEST } from './versions';
+import { newestFormat } from './versions';
 
 /** Up to 0.6, the version of a homework or a submission was that of all its tasks. */
 export function upgradeHomework(content: unknown): unknown {
@@ -12,20 +12,22 @@ export function upgradeHomework(content: unknown): unknown {
   if (kind === undefined || !Array.isArray(tasks)) return content;
   return {
     ...content,
-    format: `isrscope-${kind}/${NEWEST.homework}`,
+    format: newestFormat(kind === 'homework' ? kind : 'submission'),
     [name]: tasks.map((task: unknown) =>
-      isObject(task) ? { ...task, version: Number(version) } : task,
+      isObject(task) ? { ...task, contentVersion: Number(version) } : task,
     ),
   };
 }
 
 /** Release 0.4 stored neither a drill's version nor its retries. In 0.5 and 0.6, the version was called `terminal`. */
 export function upgradeDrillRecord(record: unknown): unknown {
-  return isObject(record) ? { version: record['terminal'] ?? 1, retries: 0, ...record } : record;
+  return isObject(record)
+    ? { contentVersion: record['terminal'] ?? 1, retries: 0, ...record }
+    : record;
 }
 
 /** Up to 0.6, the record of a challenge had no version, and named only its last attempt. */
 export function upgradeChallengeRecord(record: unknown): unknown {
   if (!isObject(record)) return record;
-  return { version: 2, attemptIds: [record['runId']].filter(Boolean), ...record };
+  return { contentVersion: 2, attemptIds: [record['runId']].filter(Boolean), ...record };
 }

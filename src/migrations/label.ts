@@ -6,5 +6,6 @@ export function earlierReleaseLabel(config: ClusterConfig): string | null {
   const kafka = 'kafka' in config ? config.kafka : undefined;
   // No release up to 0.6 had this setting, and no form turns it off.
   if (kafka === undefined || kafka.exactLogStart) return null;
-  return kafka.orderedConnections ? t().replaysAsItDid : t().replaysUnordered;
+  const mayReorder = 'clients' in config && !kafka.orderedConnections;
+  return mayReorder ? t().replaysUnordered : t().replaysAsItDid;
 }

@@ -19,9 +19,10 @@ export const LOCAL_WORK =
 export const SCENARIO_PREFERENCES = /^isrscope\.(?:pins\/|exercise$)/;
 
 /** Where releases up to 0.6 noted the last sandbox in localStorage. */
-export function formerSandboxKey(isCluster: boolean): string {
-  return isCluster ? 'isrscope.lastClusterSandbox' : 'isrscope.lastSandbox';
-}
+export const FORMER_SANDBOX_KEYS = [
+  { key: 'isrscope.lastSandbox', isCluster: false },
+  { key: 'isrscope.lastClusterSandbox', isCluster: true },
+];
 
 /** The work database has this key once localStorage has been imported. */
 const IMPORTED = 'imported localStorage';

@@ -20,7 +20,10 @@ test.each(kafkaScenarios)('a run finds the version of $id that it follows', (sce
   expect(scenarioOfRun(scenario, { config: other, commands })).toBe(scenario);
 
   expect(earlierReleaseLabel(scenario.config)).toBeNull();
-  expect(earlierReleaseLabel(earlier.config)).toContain('reorder');
+  // Only simulated clients have connections.
+  expect(earlierReleaseLabel(earlier.config)).toMatch(
+    'clients' in earlier.config ? /reorder its messages\.$/ : /as it did\.$/,
+  );
   expect(settingsOf(scenario.config).orderedConnections).toBe(true);
 });
 

@@ -25,7 +25,7 @@ export function scenarioAt(
   commands: readonly Command[],
 ): Scenario {
   return STEPS_BACK.filter(([to]) => to >= version).reduce(
-    (later, [to, stepBack]) => ({ ...stepBack(later, commands), version: to }),
+    (later, [to, stepBack]) => ({ ...stepBack(later, commands), contentVersion: to }),
     scenario,
   );
 }
@@ -37,6 +37,7 @@ export function scenarioOfRun(
 ): Scenario {
   const fitOf = (one: Scenario): number =>
     sameData(one.config, config) ? equalCommands(one, commands) : -1;
+  if (fitOf(scenario) === commands.length) return scenario;
   return STEPS_BACK.map(([version]) => scenarioAt(scenario, version, commands)).reduce(
     (best, earlier) => (fitOf(earlier) > fitOf(best) ? earlier : best),
     scenario,

@@ -5,8 +5,8 @@ export const NEWEST = {
   lesson: 6,
   playlist: 8,
   work: 1,
-  /** A homework, and a submission. */
   homework: 3,
+  submission: 3,
 } as const;
 
 /** The value of `format` in a new file. */

@@ -6,3 +6,8 @@ export function inGuides(pattern: RegExp): readonly string[] {
   const paths = ['README.md', 'docs/reference/urls.md', ...guides.map((name) => `docs/${name}`)];
   return [...new Set(paths.flatMap((path) => readFileSync(path, 'utf8').match(pattern) ?? []))];
 }
+
+/** The first group of a pattern in one guide. */
+export function exampleIn(guide: string, block: RegExp): string {
+  return block.exec(readFileSync(`docs/${guide}.md`, 'utf8'))?.[1] ?? '';
+}

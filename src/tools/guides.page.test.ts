@@ -24,3 +24,11 @@ test.each(routes)('%s opens without a failure', async (route) => {
 test.each(['#/kafka/slow-follower/none', '#/kips/none'])('%s fails', async (route) => {
   expect(await alertsAt(route)).toHaveLength(1);
 });
+
+test.each(routes.filter((route) => /^#\/(glossary|rules|questions|fidelity)\/./.test(route)))(
+  '%s names a part of its page',
+  async (route) => {
+    await open(route);
+    expect(document.getElementById(route.split('/')[2] ?? '')).not.toBeNull();
+  },
+);

@@ -26,7 +26,8 @@ import {
 import type * as Investigate from './investigate';
 import { lastVisit } from './learn/last-visit';
 import type { OfPartition, SimulatorRequests } from './protocol';
-import { lastSandboxId } from './runs/last-sandbox';
+import { lastSandboxId, sandboxKey } from './runs/last-sandbox';
+import { sessionPut } from './runs/save-run';
 import { advanceLive, skipAheadResponse, trimLive, trimUnstored } from './runs/live-play';
 import { scriptOf, type Script } from './frames/subject/script';
 import { sharedCommands } from './scenarios/lesson';
@@ -76,9 +77,15 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     async (context) => ({ type: 'lastVisit', visit: await lastVisit(context) }) as const,
   ),
   lastSandbox: queued(
-    async ({ repository }, wanted) =>
-      ({ type: 'lastSandbox', runId: await lastSandboxId(repository, wanted) }) as const,
+    async ({ repository }, { isCluster }) =>
+      ({ type: 'lastSandbox', runId: await lastSandboxId(repository, isCluster) }) as const,
   ),
+  importLastSandbox: queued(async ({ repository: { store } }, { isCluster, runId }) => {
+    const key = sandboxKey(isCluster);
+    if ((await store?.lastOpened(key)) === null)
+      await store?.keyValue.write({ puts: sessionPut(runId, key), deletes: [] });
+    return DONE;
+  }),
   orderRun: lazy(async () => (await home()).orderRun),
   story: lazy(async () => (await essay()).story),
   badDays: lazy(async () => (await essay()).badDays),

@@ -7,7 +7,10 @@ test('a run from an earlier release is labelled once, and a lesson of today neve
   await open('#/kafka/leader-failover');
   expect(textOf(await find('message'))).toBe('');
   await open(link.trim());
-  await expectText('message', 'This run is from an earlier release, and replays as it did.');
+  await expectText(
+    'message',
+    'This run is from an earlier release of isrscope, and replays as it did.',
+  );
   await click(button('Close this message'));
   await command('produce', { Records: 'mine' });
   expect(textOf(await find('message'))).not.toContain('earlier release');

@@ -142,6 +142,9 @@ describe('the sandbox', () => {
     localStorage.setItem('isrscope.lastSandbox', runId());
     await load('#/sandbox');
     await expectText('title', 'Branch 1');
+    expect(localStorage.getItem('isrscope.lastSandbox')).toBeNull();
+    await load('#/sandbox');
+    await expectText('title', 'Branch 1');
   });
 });
 

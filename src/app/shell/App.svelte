@@ -6,6 +6,7 @@
   import { markHistoryEntry, wasPresenting } from '#present/mode.svelte.ts';
   import { isOwnLessonId } from '#lessons/user-lesson';
   import { pageTools } from '../run/page-tool';
+  import { importLastSandboxes } from '../features/sandbox/import-last-sandboxes';
   import { startSimulator } from '../run/worker-client';
   import { setRunContext, type RunContext } from '../run/context';
   import type { Simulator } from '../run/simulator';
@@ -47,6 +48,7 @@
   }
   const props: Props = $props();
   const { simulator = startSimulator(), onstarted } = untrack(() => props);
+  importLastSandboxes(simulator);
 
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   const app = createAppState(simulator, () => reducedMotion.matches);

@@ -1,4 +1,3 @@
-import { lastSandboxId } from '../features/sandbox/last-sandbox';
 import { isLiveSandbox, newClusterSandbox, newSandbox } from '../features/sandbox/new-sandbox';
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
@@ -35,7 +34,11 @@ export async function openSandbox(
   const { run, departures } = session;
   const isOpen =
     run?.exerciseId === null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0);
-  const runId = isOpen ? run.runId : await lastSandboxId(session, isCluster);
+  let runId = isOpen ? run.runId : undefined;
+  if (!isOpen)
+    await session.attempt(async () => {
+      ({ runId } = await session.request({ type: 'lastSandbox', isCluster }));
+    });
   if (isLeft() || departures !== session.departures) return;
   const isTakenOver = runId !== undefined && (await runs.takeOver(runId));
   if (isLeft()) return;

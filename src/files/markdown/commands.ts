@@ -34,10 +34,7 @@ function givenFields(type: string): Fields {
   return { type, ...(completeCommand({ type }) as Fields) };
 }
 
-/**
- * For an unknown command, the error suggests a command of the model, or
- * one of `otherWords`. Throws InputError.
- */
+/** For an unknown command, the error suggests a command of the model, or one of `otherWords`. Throws InputError. */
 export function readCommand(
   line: string,
   modelId: string,

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { isObject } from '#core/fields';
 import { PLAYLIST_BYTES_MAX, TITLE_LENGTH_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { playlistItems } from '#files/playlist-schema';
@@ -24,13 +25,10 @@ export function readPlaylist(text: string): Playlist {
     throw new InputError('file', t().largerThan(PLAYLIST_BYTES_MAX));
   }
   const value = parseJson(text, 'file');
-  const format =
-    typeof value === 'object' && value !== null && 'format' in value ? value.format : null;
-  if (typeof format === 'string' && !FORMATS.includes(format) && KIND.test(format)) {
-    throw new InputError(
-      'format',
-      t().newerPlaylist(format.slice(0, 40), newestFormat('playlist')),
-    );
+  const format = isObject(value) ? String(value['format']) : '';
+  if (!FORMATS.includes(format) && KIND.test(format)) {
+    const reason = t().newerPlaylist(format.slice(0, 40), newestFormat('playlist'));
+    throw new InputError('format', reason);
   }
   const file = validate(playlistFile, value, '');
   const version = Number(file.format.replace(KIND, ''));

@@ -36,7 +36,7 @@ export const inputsSchema = v.pipe(
 );
 
 /** The version of a drill or a lesson in which work is done and replayed. */
-export const versionSchema = whole(1, CONTENT_VERSION);
+export const contentVersionSchema = whole(1, CONTENT_VERSION);
 
 export interface Attempt {
   readonly drill: string;
@@ -44,5 +44,5 @@ export interface Attempt {
   readonly variant: string;
   /** The lines that were typed into the terminal, or that a button typed. */
   readonly inputs: readonly string[];
-  readonly version: number;
+  readonly contentVersion: number;
 }

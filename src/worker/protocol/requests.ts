@@ -101,11 +101,10 @@ export interface SimulatorRequests {
   /** Sets the language of all later responses. */
   language: Call<{ language: Language }, Done>;
 
-  /** The run that Sandbox continues, or the last one with several partitions. `otherwise` is the id to try if none is stored. */
-  lastSandbox: Call<
-    { isCluster: boolean; otherwise: string | null },
-    Tagged<'lastSandbox', { runId: string | undefined }>
-  >;
+  /** The run that Sandbox continues, or the last one with several partitions. */
+  lastSandbox: Call<{ isCluster: boolean }, Tagged<'lastSandbox', { runId: string | undefined }>>;
+  /** Makes Sandbox continue this run, unless the store names one. */
+  importLastSandbox: Call<{ isCluster: boolean; runId: string }, Done>;
 
   /** Lists the scenarios, exercises and stored runs. A scenario that fails to load is left out. */
   catalogue: Call<unknown, Tagged<'catalogue', { catalogue: Catalogue }>>;

@@ -4,8 +4,8 @@ import type { OpenRun } from './open-run';
 import { exerciseIdOf, receivedActionsOf } from './run-purpose';
 import type { RunRepository } from './run-repository';
 
-/** The keys of the id of the last sandbox, and of the last one with several partitions. */
-const SANDBOX_KEYS = ['sandbox', 'sandbox/cluster'] as const;
+/** The key of the id of the last sandbox, or of the last one with several partitions. */
+export const sandboxKey = (isCluster: boolean) => (isCluster ? 'sandbox/cluster' : 'sandbox');
 
 /** The keys that should name a run. A run that was imported or has no clients is continued only once it has played live. */
 export function sandboxKeysOf({ run, fullTrack }: OpenRun): readonly string[] {
@@ -17,16 +17,15 @@ export function sandboxKeysOf({ run, fullTrack }: OpenRun): readonly string[] {
       ? hasPlayed || receivedActionsOf(run.runId) === null
       : hasPlayed && !fullTrack.rows.capabilities.network);
   if (!isSandbox) return [];
-  return fullTrack.partitionNames.length > 0 ? SANDBOX_KEYS : SANDBOX_KEYS.slice(0, 1);
+  return (fullTrack.partitionNames.length > 0 ? [false, true] : [false]).map(sandboxKey);
 }
 
 /** Undefined if the run is gone or cannot be opened. */
 export async function lastSandboxId(
   repository: RunRepository,
-  { isCluster, otherwise }: { isCluster: boolean; otherwise: string | null },
+  isCluster: boolean,
 ): Promise<string | undefined> {
-  const key = SANDBOX_KEYS[isCluster ? 1 : 0];
-  const last = (await repository.store?.lastOpened(key).catch(() => null)) ?? otherwise;
+  const last = await repository.store?.lastOpened(sandboxKey(isCluster)).catch(() => null);
   await repository.refresh();
   return repository.summaries().find(({ runId, problem }) => runId === last && problem === null)
     ?.runId;

@@ -59,7 +59,7 @@ const KNOWN: readonly string[] = [
   'autoplay',
   /** `1` stops at the scenario's questions, and asks them in the caption. That is the default with `projector` or `clicker`. */
   'questions',
-  /** `1` lets Next go on from a lesson's last step to its Try it, or to the first if it has two. */
+  /** `1` lets Next go on from a lesson's last step to its Try it. */
   'try',
   /** `1` sends `height` messages. Without `origin`, any host page receives them. */
   'resize',

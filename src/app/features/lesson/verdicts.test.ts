@@ -29,7 +29,7 @@ const solutionOf = (id: string) => guidesOf(id).flatMap(({ moves }) => moves);
 const starts = new Map<string, TrackHandle>();
 
 function startOf(lesson: Scenario): TrackHandle {
-  const key = `${lesson.id} ${lesson.version}`;
+  const key = `${lesson.id} ${lesson.contentVersion}`;
   const known = starts.get(key);
   if (known !== undefined) return known;
   const { from } = defined(lesson.conclusion?.challenge);

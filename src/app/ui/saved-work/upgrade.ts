@@ -22,6 +22,7 @@ export function upgradeWork(texts: Texts): void {
 export function upgradePreferences(): void {
   for (const [key, text] of localTexts(SCENARIO_PREFERENCES)) {
     const today = upgradeSavedEntry({ key, text });
+    if (today.key === key && today.text === text) continue;
     if (writeSaved(today.key, today.text) && today.key !== key) removeSaved(key);
   }
 }

@@ -47,7 +47,7 @@ async function gradingMs(students: number): Promise<number> {
       const name = `${at} of ${students}`;
       const { brokers, fix } = drill.script(variantOf(drill.id, name));
       const solution = {
-        version: CONTENT_VERSION,
+        contentVersion: CONTENT_VERSION,
         variant: name,
         inputs: fix,
         diagnosis: { fault: faultOf(drill), brokers },

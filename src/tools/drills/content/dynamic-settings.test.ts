@@ -14,8 +14,8 @@ const onBrokers = (change: string) =>
   BROKERS.map((id) => `kafka-configs.sh --alter --broker ${id} ${change}`);
 const RAISE = onBrokers(`--add-config ${LEADER}.rate=50000000,${FOLLOWER}.rate=50000000`);
 
-function open(version?: number) {
-  const incident = new Incident(defined(drillById(DRILL)), '0', version);
+function open(contentVersion?: number) {
+  const incident = new Incident(defined(drillById(DRILL)), '0', contentVersion);
   const run = (line: string): string => {
     const { output, isError } = incident.enter(line);
     expect(isError, output).toBe(false);
@@ -89,8 +89,8 @@ test('a line that did nothing in the first terminal does nothing in its replays'
   expect(incident.cluster.nowMs).toBe(nowMs);
 
   const attempt = { drill: DRILL, variant: '0', inputs: RAISE };
-  const old = await judgedAttempt({ ...attempt, version: 1 }, truthOf(incident));
+  const old = await judgedAttempt({ ...attempt, contentVersion: 1 }, truthOf(incident));
   expect(old.verdict.shortfalls).toEqual(['unhealthy']);
-  const later = await judgedAttempt({ ...attempt, version: 2 }, truthOf(incident));
+  const later = await judgedAttempt({ ...attempt, contentVersion: 2 }, truthOf(incident));
   expect(later.verdict.shortfalls).toEqual([]);
 });

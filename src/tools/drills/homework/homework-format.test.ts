@@ -12,7 +12,7 @@ import { codeOfText, drillWork, earlierCode } from '../worker/testing/submission
 import { variantAfter } from './homework-variants';
 import { CONTENT_VERSION } from '#migrations/scenario-versions';
 
-const task = { kind: 'drill', id: 'paged-again', version: CONTENT_VERSION } as const;
+const task = { kind: 'drill', id: 'paged-again', contentVersion: CONTENT_VERSION } as const;
 const homework: Homework = { title: '第 1 周', tasks: [task] };
 const work = { ...task, attempts: 1, hints: 0, variant: 'Zoë', inputs: ['ls'], diagnosis: null };
 const submission: Submission = { title: '', name: 'Zoë', work: [work] };
@@ -23,17 +23,25 @@ test('a homework and a submission survive their links', async () => {
   expect(await readSubmission(await codeOf(submission))).toEqual(submission);
 });
 
-test.each([1, 2])('every task of a link in format %i has that version', async (version) => {
-  expect(await readHomework(await earlierCode(`isrscope-homework/${version}`, homework))).toEqual({
+test.each([1, 2])('every task of a link in format %i has that version', async (contentVersion) => {
+  expect(
+    await readHomework(await earlierCode(`isrscope-homework/${contentVersion}`, homework)),
+  ).toEqual({
     ...homework,
-    tasks: [{ ...task, version }],
+    tasks: [{ ...task, contentVersion }],
   });
-  const code = await earlierCode(`isrscope-submission/${version}`, submission);
-  expect(await readSubmission(code)).toEqual({ ...submission, work: [{ ...work, version }] });
+  const code = await earlierCode(`isrscope-submission/${contentVersion}`, submission);
+  expect(await readSubmission(code)).toEqual({
+    ...submission,
+    work: [{ ...work, contentVersion }],
+  });
 });
 
 test('homework with a task of a later version says so', async () => {
-  const code = await codeOf({ ...homework, tasks: [{ ...task, version: CONTENT_VERSION + 1 }] });
+  const code = await codeOf({
+    ...homework,
+    tasks: [{ ...task, contentVersion: CONTENT_VERSION + 1 }],
+  });
   await expect(readHomework(code)).rejects.toMatchObject({ problem: 'newer' });
 });
 
@@ -61,8 +69,11 @@ test('any other code is rejected with its problem', async () => {
     [await codeOfText(text.padEnd(HOMEWORK_LIMITS.bytes + 1)), 'altered'],
     [await codeOfText(text, 'z2'), 'newer'],
     [await codeOfText(text.replace('submission/3', 'submission/4')), 'newer'],
-    [await codeOf({ ...submission, work: [{ ...work, version: CONTENT_VERSION + 1 }] }), 'newer'],
-    [await codeOf({ ...submission, work: [{ ...work, version: 0 }] }), 'altered'],
+    [
+      await codeOf({ ...submission, work: [{ ...work, contentVersion: CONTENT_VERSION + 1 }] }),
+      'newer',
+    ],
+    [await codeOf({ ...submission, work: [{ ...work, contentVersion: 0 }] }), 'altered'],
     [await earlierCode(format, submission), 'altered'],
     [await codeOfText(JSON.stringify(submission)), 'altered'],
   ] as const)
@@ -82,8 +93,8 @@ test('a variant belongs to one name, and to an attempt that was made', () => {
     expect(isOwnVariant({ ...submission, name: 'Bo' }, own)).toBe(false);
   }
   expect(isOwnVariant(submission, { ...answered, attempts: 2 })).toBe(false);
-  expect(isOwnVariant(submission, { ...work, version: 1 })).toBe(true);
-  expect(isOwnVariant(submission, { ...answered, version: 1 })).toBe(false);
+  expect(isOwnVariant(submission, { ...work, contentVersion: 1 })).toBe(true);
+  expect(isOwnVariant(submission, { ...answered, contentVersion: 1 })).toBe(false);
 });
 
 test.each([

@@ -3,12 +3,18 @@ import * as v from 'valibot';
 import { TITLE_LENGTH_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { shortHash } from '#core/short-hash';
-import { countSchema, diagnosisSchema, inputsSchema, nameSchema, versionSchema } from '../attempt';
+import {
+  countSchema,
+  diagnosisSchema,
+  inputsSchema,
+  nameSchema,
+  contentVersionSchema,
+} from '../attempt';
 import { compress, decompress } from '#files/link-code';
 import { LinkError } from '#files/share-code';
 import { drillRulesAt } from '#migrations/drill-versions';
 import { upgradeHomework } from '#migrations/homework';
-import { NEWEST } from '#migrations/versions';
+import { NEWEST, newestFormat } from '#migrations/versions';
 import { normalizedName } from '../variant';
 import { variantsUpTo } from './homework-variants';
 import { isCorrection } from './names';
@@ -34,11 +40,22 @@ const listOf = <Item extends v.GenericSchema>(item: Item) =>
 const homeworkSchema = v.object({
   title,
   /** A challenge has the id of its lesson. */
-  tasks: listOf(v.object({ kind: v.picklist(['drill', 'challenge']), id, version: versionSchema })),
+  tasks: listOf(
+    v.object({
+      kind: v.picklist(['drill', 'challenge']),
+      id,
+      contentVersion: contentVersionSchema,
+    }),
+  ),
 });
 
 /** The student's own page counts the attempts and the hints. */
-const reported = { id, version: versionSchema, attempts: countSchema, hints: countSchema };
+const reported = {
+  id,
+  contentVersion: contentVersionSchema,
+  attempts: countSchema,
+  hints: countSchema,
+};
 
 const workSchema = v.variant('kind', [
   v.object({
@@ -73,35 +90,32 @@ export type Submission = v.InferOutput<typeof submissionSchema>;
 /** Whether a drill was done in a variant that the submission's name gets within the reported attempts. */
 export function isOwnVariant(
   { name: given, correctedFrom = given }: Pick<Submission, 'name' | 'correctedFrom'>,
-  { id: drill, version, variant, attempts, diagnosis }: Extract<Work, { kind: 'drill' }>,
+  { id: drill, contentVersion, variant, attempts, diagnosis }: Extract<Work, { kind: 'drill' }>,
 ): boolean {
   const name = isCorrection(correctedFrom, given) ? correctedFrom : given;
   if (normalizedName(variant) === normalizedName(name)) return true;
   // An attempt without an answer may not have been counted yet.
   const retries = attempts - Number(diagnosis !== null);
   return (
-    drillRulesAt(version).variesRetries && variantsUpTo(drill, name, retries).includes(variant)
+    drillRulesAt(contentVersion).variesRetries &&
+    variantsUpTo(drill, name, retries).includes(variant)
   );
 }
 
-function formatOf(kind: 'homework' | 'submission'): string {
-  return `isrscope-${kind}/${NEWEST.homework}`;
-}
-
 export async function codeOf(content: Homework | Submission): Promise<string> {
-  const format = formatOf('work' in content ? 'submission' : 'homework');
+  const format = newestFormat('work' in content ? 'submission' : 'homework');
   const body = `z1.${await compress(JSON.stringify({ format, ...content }))}`;
   return `${body}.${shortHash(body)}`;
 }
 
 /** Rejects with a LinkError. */
 export function readHomework(code: string): Promise<Homework> {
-  return read(code, formatOf('homework'), homeworkSchema);
+  return read(code, newestFormat('homework'), homeworkSchema);
 }
 
 /** Rejects with a LinkError. */
 export function readSubmission(code: string): Promise<Submission> {
-  return read(code, formatOf('submission'), submissionSchema);
+  return read(code, newestFormat('submission'), submissionSchema);
 }
 
 async function read<Content>(
@@ -124,7 +138,7 @@ async function read<Content>(
   if (result.success) return result.output;
   const [, version] = /"format":"isrscope-(?:homework|submission)\/(\d+)"/.exec(text) ?? [];
   const hasNewerTask = result.issues.some(
-    ({ type, path }) => type === 'max_value' && path?.at(-1)?.key === 'version',
+    ({ type, path }) => type === 'max_value' && path?.at(-1)?.key === 'contentVersion',
   );
   throw new LinkError(hasNewerTask || Number(version) > NEWEST.homework ? 'newer' : 'altered');
 }

@@ -26,7 +26,7 @@ const finishedSchema = v.object({
 const savedSchema = v.object({
   inputs: inputsSchema,
   /** That in which a practice attempt was begun. Homework has the version of its task. */
-  version: whole(1),
+  contentVersion: whole(1),
   /** What is chosen so far. */
   choice: v.nullable(diagnosisSchema),
   isAnswered: v.boolean(),
@@ -53,13 +53,13 @@ const FRESH = { inputs: [], choice: null, isAnswered: false, wrongRequests: 0 } 
 function parse(text: string | null): Saved {
   const saved = parseSaved(text, drillSchema) ?? {
     ...FRESH,
-    version: CONTENT_VERSION,
+    contentVersion: CONTENT_VERSION,
     solution: null,
     hints: 0,
     earlierAttempts: 0,
     retries: 0,
   };
-  return isBegun(saved) ? saved : { ...saved, version: CONTENT_VERSION };
+  return isBegun(saved) ? saved : { ...saved, contentVersion: CONTENT_VERSION };
 }
 
 function isBegun({ inputs, isAnswered }: Saved): boolean {
@@ -110,7 +110,12 @@ export class DrillRecord {
 
   get attempt(): Attempt {
     const { drill, variant, taskVersion, saved } = this;
-    return { drill, variant, inputs: saved.inputs, version: taskVersion ?? saved.version };
+    return {
+      drill,
+      variant,
+      inputs: saved.inputs,
+      contentVersion: taskVersion ?? saved.contentVersion,
+    };
   }
 
   /** Null until it is final. */

@@ -126,7 +126,9 @@ test('homework goes from a teacher to a student and back', async () => {
   const attempt = (await link(/Back to Lesson 2/)).getAttribute('href') ?? '';
   await click(button('Leader failover'));
   await find('homework-banner');
-  const tasks = [{ kind: 'challenge', id: 'how-a-record-is-committed', version: 3 }] as const;
+  const tasks = [
+    { kind: 'challenge', id: 'how-a-record-is-committed', contentVersion: 3 },
+  ] as const;
   await open(`#/homework/${await codeOf({ title: 'Other', tasks })}`);
   await fill(field(/^Your name/), 'Ana');
   await click(button('Begin'));
@@ -165,8 +167,8 @@ test('homework goes from a teacher to a student and back', async () => {
 
 test('homework warns of Safari’s seven days, and hands in the same work after a move', async () => {
   const tasks = [
-    { kind: 'drill', id: 'paged-again', version: 3 },
-    { kind: 'challenge', id: 'how-a-record-is-committed', version: 3 },
+    { kind: 'drill', id: 'paged-again', contentVersion: 3 },
+    { kind: 'challenge', id: 'how-a-record-is-committed', contentVersion: 3 },
   ] as const;
   const hash = `#/homework/${await codeOf({ title: '', tasks })}`;
   await open(hash);
@@ -194,7 +196,7 @@ test('homework warns of Safari’s seven days, and hands in the same work after 
 });
 
 test('a title or a name cannot reverse the text after it', async () => {
-  const tasks = [{ kind: 'drill', id: 'paged-again', version: 3 }] as const;
+  const tasks = [{ kind: 'drill', id: 'paged-again', contentVersion: 3 }] as const;
   const title = 'Week\u202e 1';
   await open(`#/homework/${await codeOf({ title, tasks })}`);
   expect(document.title).toBe('Week 1 · isrscope');
@@ -208,7 +210,7 @@ test('a title or a name cannot reverse the text after it', async () => {
 });
 
 test('work that the browser does not save is still handed in, with a warning', async () => {
-  const tasks = [{ kind: 'drill', id: 'paged-again', version: 3 }] as const;
+  const tasks = [{ kind: 'drill', id: 'paged-again', contentVersion: 3 }] as const;
   await open(`#/homework/${await codeOf({ title: '', tasks })}`);
   vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
@@ -223,9 +225,9 @@ test('work that the browser does not save is still handed in, with a warning', a
   expect(await readSubmission(code)).toMatchObject({ name: 'Bo', work: [{ hints: 1 }] });
 });
 
-test.each([1, 2] as const)('a retry in homework of version %i', async (version) => {
+test.each([1, 2] as const)('a retry in homework of version %i', async (contentVersion) => {
   const tasks = [{ kind: 'drill', id: 'under-replicated-at-night' }] as const;
-  const hash = `#/homework/${await earlierCode(`isrscope-homework/${version}`, { title: '', tasks })}`;
+  const hash = `#/homework/${await earlierCode(`isrscope-homework/${contentVersion}`, { title: '', tasks })}`;
   async function diagnose({ repairs }: { repairs: boolean }): Promise<string> {
     await click(button('Brokers'));
     const [, broker = ''] = /kafka@(\d) zone \w failed/.exec(textOf(await byRole('log'))) ?? [];
@@ -246,7 +248,7 @@ test.each([1, 2] as const)('a retry in homework of version %i', async (version) 
 
   await open(`${hash}/1`);
   await reload();
-  expect((await diagnose({ repairs: true })) === revealed).toBe(version === 1);
+  expect((await diagnose({ repairs: true })) === revealed).toBe(contentVersion === 1);
   await expectText('drill-verdict', '✓ Solved');
   await click(button('Try again'));
   await open(hash);
@@ -254,7 +256,7 @@ test.each([1, 2] as const)('a retry in homework of version %i', async (version) 
     (await hashIn('The link to hand in')).split('/')[2] ?? '',
   );
   expect(submission).toMatchObject({
-    work: [{ version, attempts: 2 }],
+    work: [{ contentVersion, attempts: 2 }],
   });
   const [work] = submission.work;
   expect(work?.kind === 'drill' && isOwnVariant(submission, work)).toBe(true);
@@ -263,8 +265,8 @@ test.each([1, 2] as const)('a retry in homework of version %i', async (version) 
 
 describe('with two names', () => {
   const tasks = [
-    { kind: 'challenge', id: 'how-a-record-is-committed', version: 3 },
-    { kind: 'drill', id: 'paged-again', version: 3 },
+    { kind: 'challenge', id: 'how-a-record-is-committed', contentVersion: 3 },
+    { kind: 'drill', id: 'paged-again', contentVersion: 3 },
   ] as const;
   const homework = async () => `#/homework/${await codeOf({ title: '', tasks })}`;
   const handedIn = async () =>

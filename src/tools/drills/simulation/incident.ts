@@ -61,9 +61,9 @@ export class Incident {
   constructor(
     readonly drill: Drill,
     name: string,
-    version = CONTENT_VERSION,
+    contentVersion = CONTENT_VERSION,
   ) {
-    const { settings, isFirstTerminal } = drillRulesAt(version);
+    const { settings, isFirstTerminal } = drillRulesAt(contentVersion);
     this.isFirstTerminal = isFirstTerminal;
     const variant = (this.variant = variantOf(drill.id, name));
     const script = (this.script = drill.script(variant));

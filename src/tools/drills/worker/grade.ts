@@ -107,7 +107,7 @@ async function gradeWork(
 }
 
 async function gradeDrill(work: Of<'drill'>, submission: Submission): Promise<GradedWork> {
-  const { id, version, variant, inputs, diagnosis } = work;
+  const { id, contentVersion, variant, inputs, diagnosis } = work;
   const drill = drillById(id);
   if (drill === undefined) throw wrongInput('drill', () => t().unknownDrill(id));
   const shown = {
@@ -119,8 +119,9 @@ async function gradeDrill(work: Of<'drill'>, submission: Submission): Promise<Gr
   };
   if (!isOwnVariant(submission, work)) return { ...shown, solved: 'wrong-name' };
   if (diagnosis === null) return { ...shown, solved: 'no' };
-  const { shortfalls } = (await judgedAttempt({ drill: id, variant, inputs, version }, diagnosis))
-    .verdict;
+  const { shortfalls } = (
+    await judgedAttempt({ drill: id, variant, inputs, contentVersion }, diagnosis)
+  ).verdict;
   return { ...shown, shortfalls, solved: shortfalls.length === 0 ? 'yes' : 'no' };
 }
 
@@ -154,7 +155,7 @@ export async function replayChallenge(scenarios: Scenarios, work: ChallengeAttem
     ...one.steps.slice(0, startOfChallenge(one)).map(({ command }) => command),
     ...moves,
   ];
-  const lesson = scenarioAt(latest, work.version, commandsIn(latest));
+  const lesson = scenarioAt(latest, work.contentVersion, commandsIn(latest));
   const { run } = scenarioRun(lesson);
   const track = await replayInput({ run, commands: commandsIn(lesson) });
   return { lesson, run, track, moves, start: startOfChallenge(lesson) };

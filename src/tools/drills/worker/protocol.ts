@@ -33,7 +33,7 @@ export interface GradedSubmission {
 export interface ChallengeAttempt {
   /** That of the lesson. */
   readonly id: string;
-  readonly version: number;
+  readonly contentVersion: number;
   readonly moves: readonly unknown[];
 }
 
@@ -56,7 +56,7 @@ export interface DrillRequests {
   /** The commands of an attempt at a lesson's challenge, and a run that is never stored from such commands. */
   challengeMoves: Call<
     OfRun,
-    Tagged<'challengeMoves', { moves: readonly Command[]; version: number }>
+    Tagged<'challengeMoves', { moves: readonly Command[]; contentVersion: number }>
   >;
   openChallengeRun: Call<ChallengeAttempt, Opened>;
 

@@ -1,6 +1,6 @@
 /** Replays attempts at drills. The latest is kept, so that one more line costs only its own time. */
 import { drillById } from '../content/drills';
-import { inputsSchema, nameSchema, versionSchema, type Attempt } from '../attempt';
+import { inputsSchema, nameSchema, contentVersionSchema, type Attempt } from '../attempt';
 import type { Diagnosis } from '../drill';
 import type { DrillVerdict } from '../report';
 import { Incident } from '../simulation/incident';
@@ -18,17 +18,18 @@ export async function incidentOf({
   drill: id,
   variant,
   inputs,
-  version,
+  contentVersion,
 }: Attempt): Promise<Incident> {
   const drill = drillById(id);
   if (drill === undefined) throw wrongInput('drill', () => t().unknownDrill(id));
   validate(nameSchema, variant, 'variant');
   validate(inputsSchema, inputs, 'inputs');
-  validate(versionSchema, version, 'version');
-  const key = JSON.stringify([id, variant, version, chosen().language]);
+  validate(contentVersionSchema, contentVersion, 'contentVersion');
+  const key = JSON.stringify([id, variant, contentVersion, chosen().language]);
   const goesOn =
     open?.key === key && open.incident.transcript.every(({ input }, at) => input === inputs[at]);
-  const incident = (goesOn ? open?.incident : undefined) ?? new Incident(drill, variant, version);
+  const incident =
+    (goesOn ? open?.incident : undefined) ?? new Incident(drill, variant, contentVersion);
   // A line that throws may leave the cluster half changed, so only a whole replay is kept.
   open = null;
   for (const input of inputs.slice(incident.transcript.length)) {
@@ -41,12 +42,19 @@ export async function incidentOf({
 }
 
 export async function judgedAttempt(
-  { drill, variant, inputs, version }: Attempt,
+  { drill, variant, inputs, contentVersion }: Attempt,
   diagnosis: Diagnosis,
 ) {
-  const key = JSON.stringify([drill, variant, inputs, version, diagnosis, chosen().language]);
+  const key = JSON.stringify([
+    drill,
+    variant,
+    inputs,
+    contentVersion,
+    diagnosis,
+    chosen().language,
+  ]);
   if (judged?.key !== key) {
-    const incident = await incidentOf({ drill, variant, inputs, version });
+    const incident = await incidentOf({ drill, variant, inputs, contentVersion });
     // The verdict lets the clock run on.
     open = null;
     judged = { key, incident, verdict: verdictOf(incident, diagnosis) };

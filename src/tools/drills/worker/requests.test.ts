@@ -31,8 +31,8 @@ async function graded(name: string, ...work: Work[]) {
 
 describe('a drill', () => {
   test('has one verdict for the student, the reveal and the teacher', async () => {
-    const { id: drill, version, variant, inputs, diagnosis } = solvedDrill;
-    const attempt = { drill, version, variant, inputs };
+    const { id: drill, contentVersion, variant, inputs, diagnosis } = solvedDrill;
+    const attempt = { drill, contentVersion, variant, inputs };
     await tab.ask({ type: 'drillScreen', ...attempt, inputs: [] });
     const { screen } = await tab.ask<'drillScreen'>({ type: 'drillScreen', ...attempt });
     expect(screen.transcript.map(({ input }) => input)).toEqual(inputs);
@@ -65,7 +65,10 @@ describe('a drill', () => {
       brokers: [variantOf('a-long-wait', 'Ada').roles.d],
     } as const;
     const work = { ...solvedDrill, id: 'a-long-wait', inputs, diagnosis };
-    const tasks = await graded('Ada', ...[1, 2, 3].map((version) => ({ ...work, version })));
+    const tasks = await graded(
+      'Ada',
+      ...[1, 2, 3].map((contentVersion) => ({ ...work, contentVersion })),
+    );
     expect(tasks.map(({ solved }) => solved)).toEqual(['no', 'yes', 'yes']);
   });
 
@@ -96,37 +99,43 @@ describe('a challenge', () => {
   test.each([
     [2, ['no', 'no', 'yes']],
     [3, ['yes', 'yes', 'yes']],
-  ])('of version %i judges a write ahead of the election in lesson 7', async (version, grades) => {
-    const moves = [
-      ...[1, 3, 'controller'].map((peer) => ({ type: 'disconnect', node: 2, peer })),
-      { type: 'produce', acks: 'all', values: ['x'] },
-    ];
-    const settle = { type: 'runUntil', until: { kind: 'settled' } };
-    const clocks = [
-      { type: 'advanceClock', ms: 60_000 },
-      { ...settle, limitMs: 120_000 },
-      { ...settle, limitMs: 150_000 },
-    ];
-    const tasks = await graded(
-      'Ada',
-      ...clocks.map((clock) => ({
-        ...challengeWork([...moves, clock], version),
-        id: 'deposed-leader-is-fenced',
-      })),
-    );
-    expect(tasks.map(({ solved }) => solved)).toEqual(grades);
-  });
+  ])(
+    'of version %i judges a write ahead of the election in lesson 7',
+    async (contentVersion, grades) => {
+      const moves = [
+        ...[1, 3, 'controller'].map((peer) => ({ type: 'disconnect', node: 2, peer })),
+        { type: 'produce', acks: 'all', values: ['x'] },
+      ];
+      const settle = { type: 'runUntil', until: { kind: 'settled' } };
+      const clocks = [
+        { type: 'advanceClock', ms: 60_000 },
+        { ...settle, limitMs: 120_000 },
+        { ...settle, limitMs: 150_000 },
+      ];
+      const tasks = await graded(
+        'Ada',
+        ...clocks.map((clock) => ({
+          ...challengeWork([...moves, clock], contentVersion),
+          id: 'deposed-leader-is-fenced',
+        })),
+      );
+      expect(tasks.map(({ solved }) => solved)).toEqual(grades);
+    },
+  );
 
-  test.each([2, 3])('is replayed and handed in again in version %i', async (version) => {
+  test.each([2, 3])('is replayed and handed in again in version %i', async (contentVersion) => {
     const { run } = await tab.ask<'openChallengeRun'>({
       type: 'openChallengeRun',
       id: LESSON,
-      version,
+      contentVersion,
       moves: SOLUTION,
     });
-    expect(run.config).toMatchObject({ kafka: { orderedConnections: version === 3 } });
+    expect(run.config).toMatchObject({ kafka: { orderedConnections: contentVersion === 3 } });
     expect(run.conclusion?.solvedAt).toEqual(expect.any(Number));
-    expect(await tab.ask({ type: 'challengeMoves' })).toMatchObject({ version, moves: SOLUTION });
+    expect(await tab.ask({ type: 'challengeMoves' })).toMatchObject({
+      contentVersion,
+      moves: SOLUTION,
+    });
   });
 
   test('hands in the moves after its start, and none of the lesson’s own', async () => {
@@ -145,7 +154,7 @@ describe('a challenge', () => {
     const { run } = await tab.ask<'openChallengeRun'>({
       type: 'openChallengeRun',
       id: LESSON,
-      version: CONTENT_VERSION,
+      contentVersion: CONTENT_VERSION,
       moves: SOLUTION,
     });
     expect(run.frames).toBe(after + 1);

@@ -64,7 +64,11 @@ export function challengeMoves({ runs, scenarios }: RunContext, { runId }: OfRun
   const moves = isAttempt
     ? track.commands.slice(startOfChallenge(lesson)).slice(0, HOMEWORK_LIMITS.moves)
     : [];
-  return { type: 'challengeMoves', moves, version: lesson?.version ?? CONTENT_VERSION } as const;
+  return {
+    type: 'challengeMoves',
+    moves,
+    contentVersion: lesson?.contentVersion ?? CONTENT_VERSION,
+  } as const;
 }
 
 export async function openChallengeRun(

@@ -64,11 +64,16 @@
       const solutions = Number(isSolved && !isDone);
       exercise.unstoredSolutions += solutions;
       await session.attempt(async () => {
-        const { moves, version } = await session.request({ type: 'challengeMoves' });
+        const { moves, contentVersion } = await session.request({ type: 'challengeMoves' });
         if (moves.length === 0) return;
         isTooLong = moves.length >= HOMEWORK_LIMITS.moves;
         for (const student of isTooLong ? [] : owners)
-          student.saveAttempt(lessonId, madeIn, { version, moves: [...moves], runId, isSolved });
+          student.saveAttempt(lessonId, madeIn, {
+            contentVersion,
+            moves: [...moves],
+            runId,
+            isSolved,
+          });
       });
       await savedWork.settled();
       exercise.unstoredSolutions -= solutions;

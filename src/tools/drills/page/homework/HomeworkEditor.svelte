@@ -32,7 +32,7 @@
     groups.flatMap(({ kind, all }) =>
       all
         .filter(({ id }) => chosen[kind].includes(id))
-        .map(({ id }) => ({ kind, id, version: CONTENT_VERSION })),
+        .map(({ id }) => ({ kind, id, contentVersion: CONTENT_VERSION })),
     ),
   );
   let code = $state('');

@@ -44,13 +44,13 @@
   {#key open}
     <DrillFrame title={open.title} detail={name} back={{ href: hash, label: t().allTasks }}>
       {#if work.kind === 'challenge'}
-        {@const { id, version, moves } = work}
-        <Replay request={{ type: 'openChallengeRun', id, version, moves }} />
+        {@const { id, contentVersion, moves } = work}
+        <Replay request={{ type: 'openChallengeRun', id, contentVersion, moves }} />
       {:else if drill !== undefined && work.diagnosis !== null}
-        {@const { version, variant, inputs, diagnosis } = work}
+        {@const { contentVersion, variant, inputs, diagnosis } = work}
         <Reveal
           {drill}
-          attempt={{ drill: drill.id, version, variant, inputs, diagnosis }}
+          attempt={{ drill: drill.id, contentVersion, variant, inputs, diagnosis }}
           metrics={defaultMetrics(drill)}
         />
       {/if}

@@ -21,7 +21,7 @@ export const correctionSchema = v.object({ typed: nameSchema, corrected: nameSch
 
 const recordSchema = v.object({
   /** That of the lesson in which the moves were made. */
-  version: whole(1),
+  contentVersion: whole(1),
   moves: v.array(v.unknown()),
   attempts: countSchema,
   hints: countSchema,
@@ -43,7 +43,7 @@ type ChallengeRecord = v.InferOutput<typeof recordSchema>;
 
 function parseChallenge(text: string | null): ChallengeRecord {
   const fresh = { moves: [], attempts: 0, hints: 0, runId: '', attemptIds: [], isSolved: false };
-  return parseSaved(text, challengeSchema) ?? { version: CONTENT_VERSION, ...fresh };
+  return parseSaved(text, challengeSchema) ?? { contentVersion: CONTENT_VERSION, ...fresh };
 }
 
 /** Joins the records of two browsers. A solution comes first, and then this browser's attempt. Both attempts remain as runs. */
@@ -94,8 +94,8 @@ export class Student {
     return fitOf(spellingsOf(name), spellingsOf(this.name)) > FIT.none;
   }
 
-  drill({ id, version }: Task, name = this.typedName): DrillRecord {
-    return new DrillRecord(id, name, this.scope, version);
+  drill({ id, contentVersion }: Task, name = this.typedName): DrillRecord {
+    return new DrillRecord(id, name, this.scope, contentVersion);
   }
 
   hasMade(id: string, attemptId: string): boolean {
@@ -110,7 +110,7 @@ export class Student {
   saveAttempt(
     id: string,
     attemptId: string,
-    attempt: Pick<ChallengeRecord, 'version' | 'moves' | 'runId' | 'isSolved'>,
+    attempt: Pick<ChallengeRecord, 'contentVersion' | 'moves' | 'runId' | 'isSolved'>,
   ): void {
     if (!this.hasMade(id, attemptId)) return;
     this.updateChallenge(id, (last) => ({
@@ -167,10 +167,10 @@ export class Student {
   private workOn(task: Task, name: string): Work {
     const { kind, id } = task;
     if (kind === 'drill') return this.drill(task, name).work;
-    const { version, moves, attempts, hints } = parseChallenge(
+    const { contentVersion, moves, attempts, hints } = parseChallenge(
       savedWork.read(this.keyOf(id, name)),
     );
-    return { kind, id, version, moves, attempts, hints };
+    return { kind, id, contentVersion, moves, attempts, hints };
   }
 
   private keyOf(id: string, name = this.typedName): string {

@@ -41,7 +41,12 @@ test.each([
     { moves: ['ours'] },
   ],
   [CHALLENGE, challenge, { ...challenge, moves: ['b'], hints: 1 }, { moves: ['ours'], hints: 1 }],
-  [CHALLENGE, { ...challenge, version: 3, moves: [] }, challenge, { version: 2, moves: ['ours'] }],
+  [
+    CHALLENGE,
+    { ...challenge, contentVersion: 3, moves: [] },
+    challenge,
+    { contentVersion: 2, moves: ['ours'] },
+  ],
 ])('work in two browsers is combined, case %#', async (key, ours, theirs, combined) => {
   const [browser, other] = [new Browser({}, WORK_KINDS), new Browser({}, WORK_KINDS)];
   await write(browser, key, ours);

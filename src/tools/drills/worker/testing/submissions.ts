@@ -20,12 +20,12 @@ export const SOLUTION = [
 export function drillWork(variant: string) {
   const { brokers, fix } = DRILL.script(variantOf(DRILL.id, variant));
   const diagnosis = { fault: faultOf(DRILL), brokers };
-  const reported = { version: CONTENT_VERSION, attempts: 2, hints: 1 };
+  const reported = { contentVersion: CONTENT_VERSION, attempts: 2, hints: 1 };
   return { kind: 'drill', id: DRILL.id, ...reported, variant, inputs: fix, diagnosis } as const;
 }
 
-export function challengeWork(moves: readonly unknown[], version = CONTENT_VERSION) {
-  return { kind: 'challenge', id: LESSON, version, attempts: 1, hints: 0, moves } as const;
+export function challengeWork(moves: readonly unknown[], contentVersion = CONTENT_VERSION) {
+  return { kind: 'challenge', id: LESSON, contentVersion, attempts: 1, hints: 0, moves } as const;
 }
 
 /** The code of a link with any text, such as one that another release wrote. */
@@ -38,7 +38,7 @@ export async function codeOfText(text: string, mark = 'z1'): Promise<string> {
 export function earlierCode(format: string, content: object): Promise<string> {
   return codeOfText(
     JSON.stringify({ format, ...content }, (key, value: unknown) =>
-      key === 'version' ? undefined : value,
+      key === 'contentVersion' ? undefined : value,
     ),
   );
 }
