@@ -1,11 +1,8 @@
-import { defineConfig, devices } from '@playwright/test';
+import { defineConfig, devices, type Project } from '@playwright/test';
 import { INSECURE_HOST } from './e2e/insecure-host';
 import { findChromium, findFirefox } from './scripts/browsers.mjs';
 import { FRUGAL_CHROMIUM } from './scripts/tests/frugal.mjs';
 import { BROWSER_TEST_MS, WAIT_MS } from '#testing/time-limits';
-import { optimizeLate } from './vite/v8-flags';
-
-optimizeLate();
 
 // The server and the programs under test inherit the environment. A test that needs the site's URL passes its own.
 delete process.env['SITE_URL'];
@@ -19,8 +16,25 @@ const WEBKIT_TESTS = 'webkit/*.spec.ts';
 const BENCHMARK_TEST = 'bench.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
-// `npm test` runs the journeys whose title ends with `@quick`: those of the three uses and of storage.
-// `npm run test:rest` runs those with `@rest`, and `npm run test:full` every test.
+const chromium = {
+  testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
+  use: {
+    ...devices['Desktop Chrome'],
+    viewport,
+    // An animated step costs five times the CPU. Tests that depend on animation turn it back on.
+    reducedMotion: 'reduce',
+    launchOptions: {
+      ...(chromiumPath ? { executablePath: chromiumPath } : {}),
+      args: [
+        ...FRUGAL_CHROMIUM,
+        // With slight hinting, the headless shell measures text as the full browser does.
+        '--font-render-hinting=slight',
+        `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`,
+      ],
+    },
+  },
+} satisfies Project;
+
 export default defineConfig({
   testDir: 'e2e',
   globalSetup: './e2e/global-setup.ts',
@@ -30,37 +44,22 @@ export default defineConfig({
   forbidOnly: Boolean(process.env['CI']),
   timeout: BROWSER_TEST_MS,
   expect: { timeout: WAIT_MS },
-  // scripts/test.mjs sums the JSON reports.
-  reporter: [['list'], ['json', { outputFile: 'reports/e2e.json' }]],
+  retries: process.env['CI'] ? 1 : 0,
+  reporter: 'list',
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     viewport,
     actionTimeout: WAIT_MS,
-    // Tracing every test costs too much CPU. `npm test` retries a failed test, and that run is traced.
+    // Tracing every test costs too much CPU. CI retries a failed test, and that run is traced.
     trace: 'on-first-retry',
     // Every test begins as a first visit; offline.spec.ts is about later ones.
     serviceWorkers: 'block',
   },
   projects: [
-    {
-      name: 'chromium',
-      testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
-      use: {
-        ...devices['Desktop Chrome'],
-        viewport,
-        // An animated step costs five times the CPU. Tests that depend on animation turn it back on.
-        reducedMotion: 'reduce',
-        launchOptions: {
-          ...(chromiumPath ? { executablePath: chromiumPath } : {}),
-          args: [
-            ...FRUGAL_CHROMIUM,
-            // With slight hinting, the headless shell measures text as the full browser does.
-            '--font-render-hinting=slight',
-            `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`,
-          ],
-        },
-      },
-    },
+    // A title that ends with `@quick` is a journey of `npm test`, and one with `@rest` of `npm run test:rest`.
+    { ...chromium, name: 'chromium-quick', grep: /@quick/ },
+    { ...chromium, name: 'chromium-rest', grep: /@rest/ },
+    { ...chromium, name: 'chromium-nightly', grepInvert: /@quick|@rest/ },
     {
       name: 'firefox',
       testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
@@ -86,7 +85,7 @@ export default defineConfig({
     { name: 'webkitgtk', testMatch: WEBKIT_TESTS, workers: 1 },
     // It needs the machine to itself, because a starved page paints no frames to measure. The dependency makes it run
     // after all other projects, and `--no-deps` runs it alone.
-    { name: 'benchmark', testMatch: BENCHMARK_TEST, dependencies: ['chromium'] },
+    { name: 'benchmark', testMatch: BENCHMARK_TEST, dependencies: ['chromium-nightly'] },
   ],
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --host 127.0.0.1 --port ${port} --strictPort`,

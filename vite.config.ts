@@ -12,7 +12,6 @@ import { showcase } from './vite/showcase.ts';
 import { singleFiles, singleFilesOnRequest } from './vite/single-file/plugins.ts';
 import { site, siteAfterwards, siteOnRequest } from './vite/site.ts';
 import { texts } from './vite/texts.ts';
-import { optimizeLate } from './vite/v8-flags.ts';
 import { workerEntry } from './vite/worker-entry.ts';
 
 const CONTENT_SECURITY_POLICY = [
@@ -58,8 +57,6 @@ const scenariosByChapter = {
   maxSize: 18_000,
   includeDependenciesRecursively: false,
 };
-
-optimizeLate();
 
 const progress = buildProgress();
 

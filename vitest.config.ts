@@ -1,42 +1,50 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
-import { filesOf } from './scripts/tests/suites.ts';
 import { IS_FULL } from '#testing/sweep';
 import { TEST_MS, WAIT_MS } from '#testing/time-limits';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { lessons } from './vite/lessons.ts';
-import { plainExports } from './vite/plain-exports.ts';
 import { texts } from './vite/texts.ts';
 import { tryCharts } from './vite/try-charts.ts';
-import { V8_FLAGS } from './vite/v8-flags.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
 
-const files = filesOf(process.env['SUITE']);
+const PAGE_TESTS = 'src/**/*.page.test.ts';
+/** What the product is for. */
+const CORE_TESTS = [
+  // Both models, with their recordings. Random walks are sweeps.
+  'src/{core,models}/**/!(*random*|shortcuts*).test.ts',
+  'src/engine/**/*.test.ts',
+  'src/worker/storage/*.test.ts',
+  // The four animations.
+  'src/app/drawing/stage/layout/{animations,motion}.test.ts',
+  // Playback and scrubbing.
+  'src/app/run/{scrubbing,run-player,motion}.test.ts',
+];
 const SVELTE_ENV = fileURLToPath(new URL('src/app/testing/svelte-env.ts', import.meta.url));
 const SHARED = {
   // Loading the models and scenarios again for each file would take as long as the tests themselves.
   isolate: false,
-  execArgv: V8_FLAGS,
   // A test that needs the site's URL stubs its own.
   env: { SITE_URL: '' },
   testTimeout: TEST_MS,
   hookTimeout: TEST_MS,
   expect: { poll: { interval: 20, timeout: WAIT_MS } },
 };
+const IN_NODE = { ...SHARED, setupFiles: ['vite/test-setup.ts'] };
 
 export default defineConfig({
   test: {
     projects: [
+      { ...page, test: { ...IN_NODE, name: 'core', include: CORE_TESTS } },
       {
         ...page,
-        plugins: [page.plugins, plainExports()],
         test: {
-          ...SHARED,
-          name: 'node',
-          ...files.node,
-          setupFiles: ['vite/test-setup.ts'],
+          ...IN_NODE,
+          name: 'unit',
+          include: ['{src,scripts,vite}/**/*.test.ts', 'compatibility/*.test.ts'],
+          exclude: [PAGE_TESTS, ...CORE_TESTS],
         },
       },
       {
@@ -52,7 +60,6 @@ export default defineConfig({
           lessons(),
           tryCharts(),
           workerScopes(),
-          plainExports(),
         ],
         resolve: {
           conditions: ['browser'],
@@ -64,16 +71,23 @@ export default defineConfig({
           environment: 'happy-dom',
           environmentOptions: { happyDOM: { width: 1280, height: 720 } },
           deps: { optimizer: { client: { enabled: true } } },
-          ...files.page,
+          include: [PAGE_TESTS],
           setupFiles: ['src/app/testing/setup.ts'],
         },
       },
+      // It builds the package twice, and needs the npm registry.
+      {
+        test: {
+          name: 'package',
+          include: IS_FULL ? ['scripts/package/*.check.ts'] : [],
+          testTimeout: TEST_MS,
+          hookTimeout: TEST_MS,
+        },
+      },
     ],
+    // By default, Vitest leaves one core idle.
+    maxWorkers: '100%',
     ...(IS_FULL ? {} : { testNamePattern: /^(?!.* @full$)/ }),
-    passWithNoTests: false,
-    // scripts/test.mjs sums the JSON reports.
-    reporters: ['default', 'json'],
-    outputFile: { json: 'reports/unit.json' },
     coverage: { provider: 'v8', include: ['src/**/*.ts'] },
   },
 });

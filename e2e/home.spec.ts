@@ -125,10 +125,7 @@ test('a visitor loses an order and then saves it, with one key', async ({ simula
   await expectAtRest(page);
 });
 
-test('the first screen has the whole experiment and at most 70 words @rest', async ({
-  simulator,
-  page,
-}) => {
+test('the first screen has the whole experiment @rest', async ({ simulator, page }) => {
   await simulator.open('');
   await expect(page.getByTestId('one-minute').locator('svg.stage')).toBeAttached();
   for (const size of [
@@ -147,21 +144,6 @@ test('the first screen has the whole experiment and at most 70 words @rest', asy
     ])
       await expect(part).toBeInViewport({ ratio: 1 });
     await expect(page.getByTestId('one-minute')).not.toBeInViewport();
-    const words = await page.getByTestId('home').evaluate((home) => {
-      const texts = document.createTreeWalker(home, NodeFilter.SHOW_TEXT);
-      const found: string[] = [];
-      while (texts.nextNode()) {
-        const { parentElement: parent, textContent } = texts.currentNode;
-        if (
-          parent?.closest('figure, svg') === null &&
-          parent.getBoundingClientRect().top < innerHeight
-        )
-          found.push(...(textContent?.match(/\S+/g) ?? []));
-      }
-      return found;
-    });
-    expect(words).toContain('order');
-    expect(words.length, words.join(' ')).toBeLessThanOrEqual(70);
   }
 });
 

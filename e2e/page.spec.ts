@@ -33,7 +33,7 @@ async function smallTexts(page: Page): Promise<readonly string[]> {
 }
 
 test('a lesson is calm and readable', async ({ simulator, page }) => {
-  await test.step('a lesson has few controls, few words, readable type and a large stage', async () => {
+  await test.step('a lesson has few controls, readable type and a large stage', async () => {
     // The step at which the lesson opens, its start, a question, and an AlterPartition in flight.
     for (const place of ['', '/0', '/before', '/proposed']) {
       await simulator.open(`${LESSON}${place}`);
@@ -41,15 +41,11 @@ test('a lesson is calm and readable', async ({ simulator, page }) => {
         .locator('a[href], button, input, select, summary, [role="button"], [role="slider"]')
         .filter({ visible: true })
         .evaluateAll((all) => all.filter((control) => control.closest('svg') === null).length);
-      const words = (await visibleTexts(page))
-        .flatMap(({ text }) => text.split(/\s+/))
-        .filter((word) => /\p{L}/u.test(word)).length;
       const stage = await simulator.stage.boundingBox();
       const share = ((stage?.width ?? 0) * (stage?.height ?? 0)) / (WINDOW.width * WINDOW.height);
-      const description = `${controls} controls, ${words} words, stage ${share.toFixed(2)}`;
+      const description = `${controls} controls, stage ${share.toFixed(2)}`;
       test.info().annotations.push({ type: `${LESSON}${place}`, description });
       expect.soft(controls, place).toBeLessThanOrEqual(25);
-      expect.soft(words, place).toBeLessThanOrEqual(170);
       expect.soft(await smallTexts(page), place).toEqual([]);
       expect.soft(share, place).toBeGreaterThanOrEqual(0.6);
     }

@@ -1,6 +1,5 @@
 import { defineConfig, type Plugin } from 'vite';
 import { BLANK_PAGE } from './blank-page.ts';
-import { BUILT_PAGE } from './built-page.ts';
 import { INSECURE_HOST } from './insecure-host.ts';
 
 /** Saves the CPU of compressing every response, and of asking again for files whose names contain their hash. */
@@ -19,6 +18,5 @@ export const cheapResponses: Plugin = {
 /** Serves the built page to the browser tests. */
 export default defineConfig({
   plugins: [cheapResponses],
-  build: { outDir: BUILT_PAGE },
   preview: { allowedHosts: [INSECURE_HOST] },
 });

@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process';
 import { expect } from '@playwright/test';
-import { BUILT_PAGE } from './built-page';
 
 /** The reason to skip a test that stops the recorder. */
 export const NO_SIGINT = 'on Windows, Node kills a child process instead of sending it Ctrl+C';
@@ -20,7 +19,7 @@ export function record(
   stopAt?: RegExp,
   env: NodeJS.ProcessEnv = {},
 ): Promise<RecorderResult> {
-  const program = ['scripts/record.mjs', '--built', BUILT_PAGE, '--out', folder, ...args];
+  const program = ['scripts/record.mjs', '--built', 'dist', '--out', folder, ...args];
   return new Promise((resolve) => {
     const child = spawn(process.execPath, program, { env: { ...process.env, ...env } });
     let text = '';

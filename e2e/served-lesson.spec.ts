@@ -1,7 +1,6 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { lessonUrl, serveLesson } from '#cli/lesson-server';
 import { serveFolder } from '#cli/static-server';
-import { BUILT_PAGE } from './built-page';
 import { expect, test } from './simulator-page';
 
 // The updates must get past the service worker.
@@ -23,7 +22,7 @@ test('a served lesson follows each save at the same step, and outlasts a mistake
   mkdirSync(info.outputDir, { recursive: true });
   const path = info.outputPath('lesson.md');
   writeFileSync(path, lesson('The first wording.'));
-  const server = await serveFolder(BUILT_PAGE, 0, serveLesson(path));
+  const server = await serveFolder('dist', 0, serveLesson(path));
   try {
     await page.goto(lessonUrl(server.url));
     await expect(simulator.captionText).toContainText('Three brokers are in sync.');

@@ -9,7 +9,6 @@ import { writePlaylist } from '#files/write-playlist';
 import type { Language } from '#i18n/languages';
 import { singleFilePath } from '#input/single-file-path';
 import { asUserLesson } from '#lessons/user-lesson';
-import { BUILT_PAGE } from './built-page';
 import {
   askWhatIf,
   audienceCaption,
@@ -36,7 +35,7 @@ const HOSTILE = '</script><script>alert(1)</script><!-- $& $` \u2028 <img src=x>
 const LACKS_PAGE = 'This file does not have that page.';
 
 const template = (language: Language = 'en'): string =>
-  readFileSync(resolve(BUILT_PAGE, singleFilePath(language)), 'utf8');
+  readFileSync(resolve('dist', singleFilePath(language)), 'utf8');
 
 /** Writes a file into a folder without the site, and returns its URL. */
 function saved(html: string, name = 'my talk #1.html'): string {
@@ -295,7 +294,7 @@ test('a damaged file says so @rest', async ({ page }) => {
 test('index.html in a folder leads to isrscope.html, which Teach also offers @rest', async ({
   page,
 }) => {
-  await page.goto(`${pathToFileURL(resolve(BUILT_PAGE, 'index.html')).href}#/teach`);
+  await page.goto(`${pathToFileURL(resolve('dist', 'index.html')).href}#/teach`);
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('needs a web server');
   await alert.getByRole('link', { name: 'isrscope.html' }).click();
@@ -306,5 +305,5 @@ test('index.html in a folder leads to isrscope.html, which Teach also offers @re
   await page.goto('./#/teach');
   const response = await page.request.get((await download.getAttribute('href')) ?? '');
   expect(await response.text()).toBe(template());
-  expect(readFileSync(resolve(BUILT_PAGE, 'sw.js'), 'utf8')).not.toContain('isrscope.html');
+  expect(readFileSync(resolve('dist', 'sw.js'), 'utf8')).not.toContain('isrscope.html');
 });

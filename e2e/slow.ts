@@ -1,5 +1,5 @@
 /**
- * `SLOW=150 npm run e2e` delays every chunk by that many ms, which exposes a test that acts before the page is
+ * `SLOW=150 npx playwright test` delays every chunk by that many ms, which exposes a test that acts before the page is
  * ready. The default is 0.
  */
 export const SLOW_MS = Number(process.env['SLOW'] ?? 0);

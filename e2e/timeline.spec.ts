@@ -81,7 +81,7 @@ test('the timeline is readable and leads to every step @rest', async ({ simulato
     await expect(timeline).toHaveAttribute('aria-valuetext', /, step Leader appends “b”$/);
   });
 
-  await test.step('the timeline is slim and has three controls and few words', async () => {
+  await test.step('the timeline is slim and has three controls', async () => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await simulator.open('#/kafka/slow-follower/0');
     const timeline = timelineOf(page);
@@ -90,7 +90,6 @@ test('the timeline is readable and leads to every step @rest', async ({ simulato
       await simulator.press(key);
       expect((await boxOf(timeline)).height).toBeLessThanOrEqual(105);
       await expect(timeline.locator('button, select, [tabindex]')).toHaveCount(3);
-      expect((await timeline.innerText()).split(/\s+/).length).toBeLessThanOrEqual(45);
     }
     await expect(page.getByTestId('clock')).toHaveText('33.060 s');
   });

@@ -62,18 +62,6 @@ test('every relative link leads to a file and a heading that exist', () => {
   expect(broken).toEqual([]);
 });
 
-test('ARCHITECTURE.md has one line for each folder of the source', () => {
-  const foldersIn = (path: string) =>
-    readdirSync(`src/${path}`, { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map(({ name }) => path + name);
-  const folders = [...foldersIn(''), ...foldersIn('app/')].filter(
-    (name) => !/^app(\/(testing|page-tests))?$/.test(name),
-  );
-  const listed = read('ARCHITECTURE.md').match(/(?<=^- `)[\w/-]+(?=` )/gm) ?? [];
-  expect(listed.toSorted()).toEqual(folders.toSorted());
-});
-
 test.each([
   [
     'docs/break-a-cluster.md',

@@ -77,17 +77,15 @@ function installChromium() {
   if (findChromium() === undefined) {
     fail(
       NO_CHROMIUM,
-      'These work without a browser: npm start, npm run lint, npm run check, npm run unit, npm run build',
+      'These work without a browser: npm start, npm run lint, npm run check, npx vitest run, npm run build',
     );
   }
 }
 
-/** Optional: scripts/test.mjs says so when there is no Firefox. */
 function installFirefox() {
   if (findFirefox() === undefined && canUseApt()) aptInstall('firefox-esr');
 }
 
-/** Optional, as Firefox is. */
 function installWebKit() {
   if (findWebKit() === undefined && canUseApt()) aptInstall('webkit2gtk-driver', 'xvfb', 'xauth');
 }

@@ -11,7 +11,6 @@ import { documents } from './documents.ts';
 import { homeStyles, type HomeSources } from './home-styles.ts';
 import { lessons } from './lessons.ts';
 import { previewPainter } from './previews.ts';
-import { V8_FLAGS } from './v8-flags.ts';
 
 /** The result of one job. The first part comes before any job, and has the files that every article loads. */
 export interface RenderedPart extends Omit<SitePart, 'previews'> {
@@ -55,7 +54,7 @@ export async function renderSite(
     onpart({ ...names, pages: [], charts: {}, files: assets, progress: 0 });
     const program = join(folder, 'site.worker.mjs');
     while (children.length < Math.min(PROCESSES_MAX, availableParallelism()))
-      children.push(fork(program, { execArgv: V8_FLAGS, serialization: 'advanced' }));
+      children.push(fork(program, { serialization: 'advanced' }));
     await runJobs(children, ({ pages, charts, previews }, progress) => {
       const files = new Map(Object.entries(previews).map(([path, svg]) => [path, paint(svg)]));
       onpart({ ...names, pages, charts, files, progress });

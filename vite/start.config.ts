@@ -10,7 +10,6 @@ import { lessonUrl, serveLesson, whyNotServable } from '#cli/lesson-server';
 import { DEFAULT_PORT, portInUse } from '#cli/port';
 import { CACHE, inputsOf, isBuilt } from './build-stamp.ts';
 import { addSlash, waitForFiles } from './middleware.ts';
-import { V8_FLAGS } from './v8-flags.ts';
 
 const chosenPort = process.env['PORT'];
 
@@ -51,7 +50,7 @@ function deleteOldBuilds(): void {
 async function startBuild(): Promise<void> {
   deleteOldBuilds();
   const args = ['build', '--mode', 'start', '--outDir', folder, '--no-emptyOutDir'];
-  const build = fork('node_modules/vite/bin/vite.js', args, { execArgv: V8_FLAGS });
+  const build = fork('node_modules/vite/bin/vite.js', args);
   isRendering = true;
   build.on('exit', (code) => {
     isRendering = false;

@@ -7,7 +7,7 @@ import { registerTools } from '#input/tool';
 
 /**
  * Property tests use a fixed seed in CI, so that a build fails only because of a change. Elsewhere they use a new
- * seed each time and can find new cases. `SEED=123 npm run unit` repeats a failure.
+ * seed each time and can find new cases. `SEED=123 npx vitest run` repeats a failure.
  */
 const seed = process.env['SEED'] ?? (process.env['CI'] === undefined ? undefined : '1');
 if (seed !== undefined) {

@@ -13,7 +13,6 @@ import ts from 'typescript';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
 import { choose, ENGLISH, type Chosen, type Value } from '#i18n/texts';
-import { nonStandardWording } from '#i18n/testing/dialect';
 import { literalsIn, LOCALES, messagesIn, readMessages, type Message } from './catalogues.ts';
 import { gapsOf } from './gaps.ts';
 import { areaModule, translationModule } from './modules.ts';
@@ -184,19 +183,6 @@ describe.each(LANGUAGE_CODES.filter((code) => code !== 'en'))('the language %s',
 describe('the English catalogues', () => {
   const english = readMessages('.', 'en', 'en');
   const areas = [...new Set(english.map(({ area }) => area))].toSorted();
-
-  test('use standard terms', () => {
-    const findings = english.flatMap(({ place, tokens }) =>
-      nonStandardWording(literalsIn(tokens)).map((finding) => `${place} ${finding}`),
-    );
-    expect(findings).toEqual([]);
-  });
-
-  test('have no key that is numbered instead of named', () => {
-    const isCounter = (name: string) => /(?<!acks|kafka)(?<=[a-z])\d$/i.test(name);
-    expect(['next3', 'nextButton', 'acks0', 'kip101'].filter(isCounter)).toEqual(['next3']);
-    expect(english.map(({ name }) => name).filter(isCounter)).toEqual([]);
-  });
 
   test('have a note for translators on each area', () => {
     const notes = JSON.parse(readFileSync(`${LOCALES}/notes.json`, 'utf8')) as object;

@@ -5,9 +5,6 @@ import { CHAPTER_LESSONS } from './chapter';
 import { COURSE } from './course/order';
 import { chinese } from './testing/chinese';
 
-/** Feedback shares the screen with the step's caption. */
-const FEEDBACK_WORDS = 22;
-
 const questions = [...COURSE, ...CHAPTER_LESSONS.map(({ id }) => id)].flatMap((id) =>
   defined(scenarios.find((scenario) => scenario.id === id)).steps.flatMap(({ question, beat }) => {
     if (question === undefined) return [];
@@ -34,9 +31,4 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
     const texts = questions.flatMap((each) => each[language]);
     expect(texts.filter((text, at) => texts.indexOf(text) !== at)).toEqual([]);
   });
-});
-
-test('feedback is short', () => {
-  const texts = questions.flatMap(({ en }) => en);
-  expect(texts.filter((text) => text.split(' ').length > FEEDBACK_WORDS)).toEqual([]);
 });

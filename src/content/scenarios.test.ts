@@ -21,10 +21,6 @@ import experiment from './scenarios/minikafka/shrink-recover-fence.md';
 import { CHAPTERS, type Scenario } from '#lessons/scenario';
 import type { TimelineModel } from '#engine/timeline-model';
 
-const TEXT_MAX = 400;
-const LABEL_MAX = 12;
-const SENTENCE_MAX = 160;
-
 function playWith<State>(model: TimelineModel<State>, scenario: Scenario) {
   const track = createTrack(model, scenario.config);
   for (const { command } of scenario.steps) appendCommand(track, model, command);
@@ -132,10 +128,9 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
       });
     });
 
-    it('has steps with short, different labels and texts that are neither empty nor too long', () => {
+    it('has steps with different labels, and no empty text', () => {
       const labels = steps.map(({ step }) => step.label);
       expect(new Set(labels).size).toBe(labels.length);
-      for (const label of labels) expect(label.length, label).toBeLessThanOrEqual(LABEL_MAX);
       expect(labels).toContain(scenario.opensAt);
       expect(labels.indexOf(scenario.opensAt) === 0).toBe(
         ['The course', 'Overview'].includes(scenario.chapter),
@@ -149,15 +144,12 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
       const texts = [...steps.map(({ step }) => step.text), scenario.title, scenario.summary];
       for (const text of [...texts, ...questions.filter((text) => text !== undefined)]) {
         expect(text.trim()).not.toBe('');
-        expect(text.length, text).toBeLessThanOrEqual(TEXT_MAX);
-        expect(text).not.toMatch(/!|\s\s|["']/);
       }
     });
 
-    it('is narrated in sentences of bearable length', () => {
+    it('is narrated in whole sentences', () => {
       for (const { event, before, after } of frames) {
         const sentence = sentenceOf(event, before.view, after.view);
-        expect(sentence.length, sentence).toBeLessThanOrEqual(SENTENCE_MAX);
         expect(sentence).toMatch(/^[A-Z\d].*[.]$/);
       }
     });

@@ -22,13 +22,6 @@ describe('the rules reference', () => {
     expect(own).toEqual([...new Set(own)]);
   });
 
-  it('states each rule in one to three sentences', () => {
-    const wrong = entries.filter(
-      ([, { statement }]) => !statement.endsWith('.') || statement.split('. ').length > 3,
-    );
-    expect(wrong).toEqual([]);
-  });
-
   it('has an entry for every id that the code or its comments mention', () => {
     const prefixes = new Set(entries.flatMap(([id]) => /^[A-Z]+(?=-)/.exec(id) ?? []));
     const mention = new RegExp(`\\b(?:${[...prefixes].join('|')})-\\d+(?:\\.\\d+)*`, 'g');

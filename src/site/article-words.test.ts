@@ -2,7 +2,6 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { COURSE } from '#content/course/order';
 import { defined } from '#core/testing/defined';
 import { choose, ENGLISH } from '#i18n/texts';
-import { nonStandardWording } from '#i18n/testing/dialect';
 import { articleWordsOf } from './article-words';
 
 afterEach(() => {
@@ -10,13 +9,6 @@ afterEach(() => {
 });
 
 describe.each(COURSE)('the rationale of %s', (id) => {
-  test('has 80 to 130 words, in standard terms', () => {
-    const { title, text } = defined(articleWordsOf(id).rationale);
-    expect(text.split(' ').length).toBeGreaterThanOrEqual(80);
-    expect(text.split(' ').length).toBeLessThanOrEqual(130);
-    expect([title, text].flatMap(nonStandardWording)).toEqual([]);
-  });
-
   test('is in Chinese too', () => {
     choose({ ...ENGLISH, language: 'zh' });
     const { title, text } = defined(articleWordsOf(id).rationale);

@@ -5,14 +5,13 @@ import { promisify } from 'node:util';
 import type { Plugin } from 'vite';
 import { CACHE } from '../build-stamp.ts';
 import { SINGLE_FILES } from '../site-paths.ts';
-import { V8_FLAGS } from '../v8-flags.ts';
 
 /** In a process of its own, because the development server's NODE_ENV would make it a development build. */
 async function buildSingleFiles(root: string, outDir: string): Promise<void> {
   const vite = ['node_modules/vite/bin/vite.js', 'build', '--outDir', outDir];
   const building = promisify(execFile)(
     process.execPath,
-    [...V8_FLAGS, ...vite, '--config', 'vite/single-file/config.ts'],
+    [...vite, '--config', 'vite/single-file/config.ts'],
     { cwd: root, env: { ...process.env, NODE_ENV: 'production' } },
   );
   const stop = (): boolean => building.child.kill();

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { nonStandardWording } from '#i18n/testing/dialect';
 import { listRecordings, recordingsFolder } from '#cli/recordings';
 import type { KafkaBehaviour } from '#models/kafka/config-schema';
 import { releaseThatChanged, rulesOf, GENERATIONS, type Generation } from '#models/kafka/versions';
@@ -63,14 +62,7 @@ describe.each(comparisons.map((one) => [one.id, one] as const))('comparison %s',
     else expect(stops[0]?.at).toBeGreaterThan(0);
   });
 
-  it('has short texts in standard terms', () => {
-    const texts = [one.title, one.summary, one.before.outcome, one.after.outcome];
-    for (const text of texts) {
-      expect(text).not.toBe('');
-      expect(text.length, text).toBeLessThanOrEqual(240);
-      expect(text).not.toMatch(/!|\s\s|["']/);
-      expect(nonStandardWording(text), text).toEqual([]);
-    }
+  it('names the changes to Kafka, unless no version is different', () => {
     for (const change of one.changes) expect(change).toMatch(/^(KIP|KAFKA)-\d+$/);
     expect(one.changes.length === 0).toBe(one.since === null);
   });

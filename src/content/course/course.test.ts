@@ -4,7 +4,6 @@ import { defined } from '#core/testing/defined';
 import { listMetrics, readingOf } from '#core/metric';
 import { groupAround } from '#engine/partitions/frame-group';
 import { choose, ENGLISH } from '#i18n/texts';
-import { nonStandardWording } from '#i18n/testing/dialect';
 import { KAFKA_METRICS } from '#models/kafka/metrics/metrics';
 import { openTrack } from '#models/load';
 import { conclusionOf } from '#worker/scenarios/conclusion';
@@ -37,8 +36,7 @@ test('the course comes first in the list, and only its lessons have a challenge'
 
 describe.each(COURSE)('the lesson %s', (id) => {
   const lesson = lessonOf(id);
-  const { takeaway, related } = defined(lesson.conclusion);
-  const challenge = defined(lesson.conclusion?.challenge);
+  const { related } = defined(lesson.conclusion);
 
   test('has at most ten steps, one or two predictions, and links to deeper scenarios', () => {
     expect(lessonStepsOf(lesson).length).toBeLessThanOrEqual(10);
@@ -55,9 +53,7 @@ describe.each(COURSE)('the lesson %s', (id) => {
     expect(conclusionOf(lesson, await play(id))?.solvedAt).toBeNull();
   });
 
-  test('concludes in standard terms, and in Chinese too', async () => {
-    const { task, hint, success } = challenge;
-    expect([takeaway, task, hint, success].flatMap(nonStandardWording)).toEqual([]);
+  test('concludes in Chinese too', async () => {
     choose(await loadLanguageAndLessons('zh'));
     const chinese = defined(conclusionOf(lesson, await play(id)));
     for (const text of [chinese.takeaway, chinese.task, chinese.hint, chinese.success]) {

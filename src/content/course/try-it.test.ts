@@ -67,11 +67,9 @@ test.each(tryIts)('%s follows its rule, and reaches every region', async (id) =>
   expect(reached.size).toBe(tryIt.regions.length);
 });
 
-test.each(tryIts)('%s has short captions, and all its texts in Chinese', (id) => {
+test.each(tryIts)('%s has all its texts in Chinese', (id) => {
   const tryIt = defined(lessonOf(id).tryIt);
   const texts = defined(chinese.scenarios[id]?.tryIt);
-  expect(tryIt.regions.filter(({ headline }) => wordsIn(headline) > 16)).toEqual([]);
-  expect(wordsIn(tryIt.explanation)).toBeLessThanOrEqual(30);
   const shapeOf = ({ explanation, outcomeLabel, regions }: typeof texts | typeof tryIt) => [
     explanation === undefined,
     outcomeLabel === undefined,

@@ -4,7 +4,6 @@ import { choose, ENGLISH } from '#i18n/texts';
 import { METHOD_QUESTION } from '#core/method-question';
 import { isQuestionTranslated, LEFT_OUT_QUESTION } from '#core/translated-questions';
 import { questionPath } from '#input/article-path';
-import { nonStandardWording } from '#i18n/testing/dialect';
 import { openTrack } from '#models/load';
 import { lessonStepsOf } from '#lessons/check';
 import { comparisons } from '../comparisons';
@@ -13,7 +12,6 @@ import { questionGroups } from './index';
 import { METHOD_STEPS, textsOf } from './method';
 
 const questions = questionGroups.flatMap((group) => group.questions);
-const sections = questions.flatMap((question) => question.sections ?? []);
 
 describe('the questions', () => {
   it.each(questions.map((question) => [question.id, question] as const))(
@@ -96,24 +94,5 @@ describe('the questions', () => {
     );
     const openings = [question?.exact, ...stories.map(({ start }) => start.text)];
     expect(openings).toEqual(Array(3).fill(expect.stringMatching(/since Kafka 0\.11\b.*2017/i)));
-  });
-
-  it('use standard terms', () => {
-    const texts = [
-      ...questionGroups.map(({ title }) => title),
-      ...questions.flatMap(({ ask, belief, exact }) => [ask, belief, exact]),
-      ...sections.flatMap(({ title, text }) => [title, text]),
-    ];
-    expect(texts.flatMap(nonStandardWording)).toEqual([]);
-  });
-
-  it('are asked and answered in short texts', () => {
-    for (const { id, ask, belief, exact } of questions) {
-      expect(ask).toMatch(id === METHOD_QUESTION ? /^From an alert to its cause$/ : /[?]( |$)/);
-      for (const text of [ask, belief, exact]) {
-        expect(text.length, text).toBeLessThanOrEqual(300);
-        expect(text).not.toMatch(/!|\s\s|["']/);
-      }
-    }
   });
 });

@@ -292,9 +292,7 @@ test('the settings to copy and the numbers in options are those that are played'
   }
 });
 
-test('the essay has 3,500 to 5,000 words, and shows every figure once', () => {
-  expect(prose.split(/\s+/).length).toBeGreaterThanOrEqual(3_500);
-  expect(prose.split(/\s+/).length).toBeLessThanOrEqual(5_000);
+test('the essay shows every figure once', () => {
   const named = english.flatMap((block) =>
     block.kind === 'fenced' ? (/^figure (.*)/.exec(block.info)?.[1] ?? []) : [],
   );

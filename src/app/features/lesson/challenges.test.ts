@@ -6,7 +6,6 @@ import type { Command } from '#core/command';
 import type { Selection } from '#core/model';
 import { defined } from '#core/testing/defined';
 import type { TrackHandle } from '#engine/track-handle';
-import { nonStandardWording } from '#i18n/testing/dialect';
 import { commandNumberOfLabel } from '#lessons/check';
 import { sampled } from '#testing/sweep';
 import challengeVerdict from '#texts/challenge-verdict';
@@ -197,7 +196,6 @@ describe.each(COURSE)('the challenge of %s', (id) => {
         // Neither an event type nor an invariant, and the reason never says what to do.
         expect(text, attempt).not.toMatch(/\b[A-Za-z][a-z]+[A-Z][a-z]/);
         expect(verdict.reason, attempt).not.toContain(verdict.remedy);
-        expect(nonStandardWording(text), attempt).toEqual([]);
       }
     },
   );

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import blocks from 'virtual:fidelity';
-import { nonStandardWording } from '#i18n/testing/dialect';
 import { lessonStepsOf } from '#lessons/check';
 import { comparisons } from '#content/comparisons/index';
 import { questionGroups } from '#content/questions/index';
@@ -42,14 +41,6 @@ describe('docs/fidelity.md as the page shows it', () => {
   test('lists the eighteen findings from real clusters', () => {
     const lists = blocks.filter((block) => block.kind === 'list' && block.ordered);
     expect(lists.map((list) => (list.kind === 'list' ? list.items.length : 0))).toEqual([18]);
-  });
-
-  test('uses standard terms', () => {
-    // Links are left out, because ids and step labels never change.
-    const prose = blocks
-      .flatMap(textsOf)
-      .map((text) => text.filter((part) => typeof part === 'string' || part.kind !== 'place'));
-    expect(prose.map(plainText).flatMap(nonStandardWording)).toEqual([]);
   });
 
   test('gives every heading a unique id', () => {

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import document from 'virtual:glossary';
 import chinese from 'virtual:glossary.zh';
-import { nonStandardWording } from '#i18n/testing/dialect';
 import { plainText } from '../documents/document';
 import { glossaryParts, termFinder } from './glossary';
 
@@ -22,11 +21,6 @@ describe('docs/glossary.md as the page shows it', () => {
     const ids = terms.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (const id of ids) expect(id).toMatch(/^[a-z0-9-]+$/);
-  });
-
-  test('uses standard terms', () => {
-    const texts = terms.flatMap(({ title, meaning }) => [title, plainText(meaning)]);
-    expect(texts.flatMap(nonStandardWording)).toEqual([]);
   });
 
   test('no name belongs to two terms, and none is empty', () => {

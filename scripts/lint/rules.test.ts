@@ -1,0 +1,65 @@
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+
+/** The rules that Oxlint finds broken in a project with these files. */
+function brokenIn(files: Record<string, string>) {
+  const cwd = mkdtempSync(join(tmpdir(), 'isrscope-lint-'));
+  onTestFinished(() => {
+    rmSync(cwd, { recursive: true });
+  });
+  for (const name of ['.oxlintrc.json', 'package.json']) copyFileSync(name, join(cwd, name));
+  for (const [path, code] of Object.entries(files)) {
+    mkdirSync(dirname(join(cwd, path)), { recursive: true });
+    writeFileSync(
+      join(cwd, path),
+      path.endsWith('.svelte') ? `<script lang="ts">${code}</script>` : code,
+    );
+  }
+  const { stdout } = spawnSync(
+    process.execPath,
+    [resolve('node_modules/oxlint/bin/oxlint'), '--format=json'],
+    { cwd, encoding: 'utf8' },
+  );
+  const { diagnostics } = JSON.parse(stdout) as { diagnostics: { code: string }[] };
+  return diagnostics.map(({ code }) => code);
+}
+
+test.each([
+  ['src/models/a.ts', 'Math.random();', ['eslint(no-restricted-properties)']],
+  ['src/engine/a.ts', 'process.exit();', ['eslint(no-restricted-globals)']],
+  ['src/tools/check/a.ts', 'performance.now();', ['eslint(no-restricted-globals)']],
+  ['src/tools/check/worker/a.ts', 'performance.now();', []],
+])('in %s, %s breaks %j', (file, code, rules) => {
+  expect(brokenIn({ [file]: code })).toEqual(rules);
+});
+
+test.each([
+  ['src/models/kafka/a.ts', 'node:fs', false],
+  ['src/engine/a.ts', '#worker/handlers', false],
+  ['src/app/A.svelte', '#models/kafka/rules/produce', false],
+  ['src/app/a.ts', '../models/load', false],
+  ['src/tools/logs/page/a.ts', '#models/minikafka/model', false],
+  ['src/present/a.ts', '#worker/handlers', false],
+  ['src/content/a.ts', '#models/kafka/decide', false],
+  ['src/models/kafka/definition.ts', './rules/produce', false],
+  ['src/worker/a.ts', '#tools/logs/tool', false],
+  ['src/app/A.svelte', '#tools/logs/tool', false],
+  ['src/app/a.ts', '#worker/protocol/index', true],
+  ['src/app/tools.ts', '#tools/logs/page/register', true],
+  ['src/worker/a.ts', '#models/load', true],
+])('%s may import %s: %s', (file, module, isAllowed) => {
+  expect(brokenIn({ [file]: `export { a } from '${module}';` })).toEqual(
+    isAllowed ? [] : ['eslint(no-restricted-imports)'],
+  );
+});
+
+test('a cycle through a component and a type is found', () => {
+  const broken = brokenIn({
+    'src/app/A.svelte': "import { b } from '#present/b'; b();",
+    'src/present/b.ts': "import type A from '#app/A.svelte'; export const b = (a?: A) => a;",
+  });
+  expect(broken).toContain('import(no-cycle)');
+});
