@@ -105,6 +105,20 @@ test.each(['wrap', 'wrapWords'])(
   },
 );
 
+test('a log line that is wrapped and indented is read whole, at any usual width', () => {
+  const isLogLine = /^\[[\d :,-]{23}\] [A-Z]+ [^\t]*\)\r?$/;
+  const logs = TEXTS.filter((text) => text.split('\n').some((line) => isLogLine.test(line)));
+  expect(logs).toContain(outputEndingIn('') + FENCING);
+  for (const [index, text] of logs.entries()) {
+    for (const width of sampled(range(60, 121), 12, index)) {
+      const wrapped = text.replace(/.+/g, (line) =>
+        isLogLine.test(line) ? (LOSSY['wrapAndIndent']?.(line, width) ?? '') : line,
+      );
+      expect(read(wrapped), wrapped).toEqual(read(text));
+    }
+  }
+});
+
 test.each([
   '[QuorumController id=9] Fencing broker 3 because its session has timed out.',
   '[QuorumController id=9] Unfenced broker 3 has requested and been granted a controlled shutdown.',

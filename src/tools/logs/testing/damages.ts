@@ -38,6 +38,7 @@ export const LOSSY: Readonly<Record<string, Damaging>> = {
   wrap,
   wrapWords,
   wrapAndQuote: (text, size) => quote(wrapWords(text, size), size),
+  wrapAndIndent: eachLine((line, size) => wrapWords(line, size).replaceAll('\n', '\n    ')),
   truncateLines: eachLine((line, size) => withoutTabs(line).slice(0, size)),
   abbreviateLines: eachLine((line, size) =>
     line.length > size ? `${line.slice(0, size)}…` : line,

@@ -2,6 +2,16 @@ import { expect, test } from 'vitest';
 import { readEvidence } from '../read-evidence';
 import { on } from '../testing/short-states';
 
+test('an indented part is joined to a message without a time, and later lines keep their numbers', () => {
+  const read = (message: string) =>
+    readEvidence(`${on(1, message)}\nFencing bro\nker 3 because its session has timed out.`);
+  const wrapped = read('ISR\n    updated to 1,\n    2 and version updated to 5');
+  const whole = read('ISR updated to 1,2 and version updated to 5\n\n');
+  expect(wrapped.partitions[0]?.states.at(-1)?.isr).toEqual([1, 2]);
+  expect(wrapped.damaged).toEqual(whole.damaged);
+  expect(wrapped.damaged).toHaveLength(1);
+});
+
 test.each([
   [
     'cutOff',

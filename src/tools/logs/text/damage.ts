@@ -2,8 +2,9 @@
  * Tells a damaged line about replication from a line about something else.
  *
  * Colours, e-mail quoting, HTML entities and backslash escapes are repaired elsewhere, and wrapped rows of describe or
- * kcat output are joined. A wrapped log line, or one that is cut off or has no partition number, is reported and rules
- * out every yes. A line that only may be cut off is read as it is, with a notice.
+ * kcat output are joined, as are indented parts of a log line. Any other wrapped log line, or one that is cut off or has
+ * no partition number, is reported and rules out every yes.
+ * A line that only may be cut off is read as it is, with a notice.
  */
 import type { Damage } from '../evidence';
 

@@ -6,6 +6,7 @@ import { mayHaveEscapes, withoutEntities, withoutEscapes } from '../wrappers/esc
 import { unwrapJson } from '../wrappers/json-line';
 import { CharCodes } from './char-codes';
 import { LineDispatcher } from './dispatcher';
+import { IndentedLines } from './indented-lines';
 import { LineEnds, LINES_EXAMINED } from './line-ends';
 import { LogClock } from './log-clock';
 import { lastTimeIn } from './time';
@@ -30,6 +31,7 @@ export class Scanner {
   private datedBy = '';
   private readonly lineEnds: LineEnds;
   private readonly clock: LogClock;
+  private readonly indented = new IndentedLines();
   private readonly codes = new CharCodes();
   private mayHaveEscapes = false;
   /** A line that is indented by a tab would continue a log line. */
@@ -51,6 +53,11 @@ export class Scanner {
 
   /** `from` and `to` enclose whole lines, with their line feeds. */
   scan(chunk: string, from: number, to: number): void {
+    if (this.indented.isDone) this.scanJoined(chunk, from, to);
+    else this.scanJoined(this.indented.push(chunk.slice(from, to)));
+  }
+
+  private scanJoined(chunk: string, from = 0, to = chunk.length): void {
     let text = chunk.slice(from, to);
     const isPlain = !hasColours(text) && !text.includes('&');
     if (!isPlain) text = withoutEntities(withoutColours(text));
@@ -61,16 +68,19 @@ export class Scanner {
   }
 
   scanPartOfLine(text: string): void {
+    this.scanJoined(this.indented.release());
     this.endCsv();
     this.dispatcher.readPart(text, this.lineNumber + 1, this.lastTime);
   }
 
   skipLine(): void {
+    this.scanJoined(this.indented.release());
     this.lineNumber++;
     this.dispatcher.pass();
   }
 
   end(hasFinalLineFeed: boolean): void {
+    this.scanJoined(this.indented.release());
     this.endCsv();
     if (this.isAbandoned) this.findings.outputs.abandonTopic();
     this.clock.end();
