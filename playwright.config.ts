@@ -16,7 +16,7 @@ const WEBKIT_TESTS = 'webkit/*.spec.ts';
 const BENCHMARK_TEST = 'bench.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
-const chromium = {
+const chromium: Project = {
   testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
   use: {
     ...devices['Desktop Chrome'],
@@ -33,7 +33,7 @@ const chromium = {
       ],
     },
   },
-} satisfies Project;
+};
 
 export default defineConfig({
   testDir: 'e2e',
