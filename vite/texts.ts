@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 import { LANGUAGES, type Language } from '#i18n/languages';
-import { escapeHtml } from '#i18n/user-text';
+import { escapeUTF8 } from 'entities/escape';
 import { singleFilePath } from '#input/single-file-path';
 import { literalsIn, readMessages } from '#scripts/texts/catalogues';
 import { compileTexts } from '#scripts/texts/compile';
@@ -16,7 +16,7 @@ export function texts(): Plugin {
       compileTexts(ROOT);
     },
     transformIndexHtml(html) {
-      const texts = escapeHtml(JSON.stringify(startupTexts()));
+      const texts = escapeUTF8(JSON.stringify(startupTexts()));
       return html.replace(
         /<script(?= src="[^"]*check-browser)/,
         () => `<script data-texts="${texts}"`,

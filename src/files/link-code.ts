@@ -1,3 +1,4 @@
+import { fromBase64any, toBase64url } from '@exodus/bytes/base64.js';
 import { LINK_BYTES_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import t from '#texts/links';
@@ -20,10 +21,7 @@ export async function linkCode(text: string): Promise<string> {
 /** A text in raw deflate and base64url. */
 export async function compress(text: string): Promise<string> {
   const packed = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-  const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+  return toBase64url(new Uint8Array(await new Response(packed).arrayBuffer()));
 }
 
 /** The text of a code. Throws InputError (field `link`) for one that is incomplete, damaged or too large. */
@@ -59,8 +57,7 @@ export async function decompress(data: string, most: number): Promise<string> {
 
 function bytesOf(code: string): Uint8Array<ArrayBuffer> {
   try {
-    const binary = atob(code.replaceAll('-', '+').replaceAll('_', '/'));
-    return Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
+    return fromBase64any(code);
   } catch {
     throw new InputError('link', t().invalidCharacters);
   }

@@ -1,3 +1,5 @@
+import { distance as editDistance } from 'fastest-levenshtein';
+
 /** A name without what people spell differently, so that `min.insync.replicas` equals `minInsyncReplicas`. */
 export function foldName(name: string): string {
   return name.toLowerCase().replace(/[\s_.-]/g, '');
@@ -33,18 +35,4 @@ export function nearestFirst(given: string, names: readonly string[]): readonly 
   const distanceTo = (name: string): number =>
     foldName(name).includes(folded) ? 0 : editDistance(folded, foldName(name));
   return names.toSorted((one, other) => distanceTo(one) - distanceTo(other));
-}
-
-/** The Levenshtein distance. */
-function editDistance(from: string, to: string): number {
-  let previous = Array.from({ length: to.length + 1 }, (_, column) => column);
-  for (let row = 1; row <= from.length; row += 1) {
-    const current = [row];
-    for (let column = 1; column <= to.length; column += 1) {
-      const replace = (previous[column - 1] ?? 0) + (from[row - 1] === to[column - 1] ? 0 : 1);
-      current.push(Math.min(replace, (previous[column] ?? 0) + 1, (current[column - 1] ?? 0) + 1));
-    }
-    previous = current;
-  }
-  return previous[to.length] ?? 0;
 }

@@ -2,9 +2,9 @@
  * The earlier versions of built-in scenarios. A stored branch takes its captions from the version that it left, and
  * handed-in work is graded by the version that it names.
  */
+import { isEqual } from 'es-toolkit';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/model';
-import { sameData } from '#core/same-data';
 import { equalCommands } from '#lessons/equal-commands';
 import type { Scenario } from '#lessons/scenario';
 import { asUpTo06 } from './scenarios-0-6';
@@ -36,7 +36,7 @@ export function scenarioOfRun(
   { config, commands }: { config: ClusterConfig; commands: readonly Command[] },
 ): Scenario {
   const fitOf = (one: Scenario): number =>
-    sameData(one.config, config) ? equalCommands(one, commands) : -1;
+    isEqual(one.config, config) ? equalCommands(one, commands) : -1;
   if (fitOf(scenario) === commands.length) return scenario;
   return STEPS_BACK.map(([version]) => scenarioAt(scenario, version, commands)).reduce(
     (best, earlier) => (fitOf(earlier) > fitOf(best) ? earlier : best),

@@ -1,6 +1,6 @@
 /** The built-in scenarios up to release 0.6. They had other settings and a few other goals, and the essay's had fewer steps. */
+import { isEqual } from 'es-toolkit';
 import type { Command } from '#core/command';
-import { sameData } from '#core/same-data';
 import { equalCommands } from '#lessons/equal-commands';
 import type { Milestone, Scenario } from '#lessons/scenario';
 import { isAddedStep } from './renamed';
@@ -114,7 +114,7 @@ function withoutAddedSteps({ id, steps }: Scenario): Scenario['steps'] {
 function firstGoalOf(id: string, attempt: readonly Command[]): readonly Milestone[] | null {
   const first = FIRST_GOALS.get(id);
   if (first === undefined) return null;
-  const isItsClock = (command: Command): boolean => sameData(command, first.clock);
+  const isItsClock = (command: Command): boolean => isEqual(command, first.clock);
   const hasOtherClock = attempt.some((one) => one.type === 'runUntil' && !isItsClock(one));
   return attempt.some(isItsClock) && !hasOtherClock ? first.goal : null;
 }

@@ -1,5 +1,5 @@
 /** The HTML around a page's body, and the sitemap. The build's plugin calls these once it knows the names of the files. */
-import { escapeHtml } from '#i18n/user-text';
+import { escapeUTF8 } from 'entities/escape';
 import { PREVIEW_SIZE, rootOf, type Page } from './page.ts';
 
 /** Paths are relative to the site's root. */
@@ -77,7 +77,7 @@ export function headOf(
   };
   const versions = Object.entries({ [page.languageTag]: page.path, ...page.translations });
   return [
-    `<title>${escapeHtml(page.title)} · isrscope</title>`,
+    `<title>${escapeUTF8(page.title)} · isrscope</title>`,
     tag('meta', { name: 'description', content: page.description }),
     tag('link', { rel: 'stylesheet', href: root + stylesheet }),
     `${tag('script', { src: root + pageScript, ...scriptData })}</script>`,
@@ -96,14 +96,14 @@ export function sitemapOf(pages: readonly Page[], url: string): string {
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">',
-    ...pages.map(({ path }) => `<url><loc>${escapeHtml(url + path)}</loc></url>`),
+    ...pages.map(({ path }) => `<url><loc>${escapeUTF8(url + path)}</loc></url>`),
     '</urlset>\n',
   ].join('\n');
 }
 
 function tag(name: string, attributes: Attributes): string {
   const written = Object.entries(attributes).map(([attribute, value]) =>
-    value === undefined ? '' : ` ${attribute}="${escapeHtml(String(value))}"`,
+    value === undefined ? '' : ` ${attribute}="${escapeUTF8(String(value))}"`,
   );
   return `<${name}${written.join('')}>`;
 }

@@ -1,6 +1,6 @@
 /** The settings in the front matter. They are in one list, under Kafka's names where it has them. */
+import { isEqual } from 'es-toolkit';
 import { InputError, type ClusterConfig } from '#core/model';
-import { sameData } from '#core/same-data';
 import { whole } from '#input/schemas';
 import { BASES, type Base } from '#migrations/bases';
 import { commonConfigEntries } from '#models/common/config';
@@ -158,11 +158,11 @@ function differencesOf(from: Fields, to: Fields, prefix = ''): Fields {
   const found: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(to)) {
     const old = from[key];
-    if (sameData(value, old)) continue;
+    if (isEqual(value, old)) continue;
     if (isObject(old) && isObject(value)) {
       Object.assign(found, differencesOf(old, value, 'kafka.'));
     } else if (key === 'clients' && isObject(value)) {
-      const used = CLIENTS.filter((name) => !sameData(value[name], []));
+      const used = CLIENTS.filter((name) => !isEqual(value[name], []));
       for (const name of used.length > 0 ? used : CLIENTS)
         found[name] = nodeValueOf(initialClients.entries[name], value[name], name);
     } else

@@ -1,7 +1,7 @@
 /** The reverse of read-line.ts. */
+import { isEqual } from 'es-toolkit';
 import * as v from 'valibot';
 import { InputError } from '#core/model';
-import { sameData } from '#core/same-data';
 import { recordValue } from '#input/schemas';
 import { isObject, type Fields } from '#core/fields';
 import { shapeOf } from '../normalize';
@@ -24,15 +24,15 @@ export function writeLine(schema: v.GenericSchema, value: object, given: Fields 
   const named: string[] = [];
   for (const [name, each] of Object.entries(object)) {
     const field = fields.find((one) => one.name === name);
-    if (field === undefined || sameData(each, given[name])) continue;
-    if (field.isUnnamed && !sameData(each, [])) {
+    if (field === undefined || isEqual(each, given[name])) continue;
+    if (field.isUnnamed && !isEqual(each, [])) {
       unnamed[fields.indexOf(field)] = valueText(name, field.schema, each, ' ');
     } else if (alternativesOf(field.schema) && isObject(each)) {
       unnamed[fields.indexOf(field)] = writeLine(field.schema, each);
     } else {
       named.push(
         ...pairsOf(
-          field.isNested && !sameData(each, {}) ? [] : [lineName(name)],
+          field.isNested && !isEqual(each, {}) ? [] : [lineName(name)],
           name,
           field.schema,
           each,
@@ -46,7 +46,7 @@ export function writeLine(schema: v.GenericSchema, value: object, given: Fields 
 /** Whether a spelling is read as the value that it was written for. */
 export function readsBack(value: unknown, read: () => unknown): boolean {
   try {
-    return sameData(read(), value);
+    return isEqual(read(), value);
   } catch (error) {
     if (error instanceof InputError) return false;
     throw error;
@@ -60,7 +60,7 @@ function pairsOf(
   value: unknown,
 ): readonly string[] {
   const shape = shapeOf(bare(schema));
-  if (!isObject(value) || sameData(value, {}))
+  if (!isObject(value) || isEqual(value, {}))
     return [`${path.join('.')}=${valueText(name, schema, value, ',')}`];
   return Object.entries(value).flatMap(([key, each]) => {
     const inner =

@@ -1,7 +1,7 @@
 /** Writes a lesson as Markdown that reads back as the same lesson. What has no spelling of its own is written as JSON. */
+import { isEqual } from 'es-toolkit';
 import type * as v from 'valibot';
 import type { ClusterConfig } from '#core/model';
-import { sameData } from '#core/same-data';
 import { lessonStepsOf } from '#lessons/check';
 import { without } from '#lessons/edit';
 import { LESSON_PARTS, lessonSchema } from '#lessons/lesson-schema';
@@ -55,7 +55,7 @@ function frontMatterOf(lesson: Scenario, inSteps: InSteps): string {
     ...inSteps,
   };
   const own = HEAD_FIELDS.filter(
-    (field) => lesson[field] !== undefined && !sameData(lesson[field], implied[field]),
+    (field) => lesson[field] !== undefined && !isEqual(lesson[field], implied[field]),
   ).map((field) => [field, nodeValueOf(entries[field], lesson[field], field)] as const);
   // Nothing else would tell of a conclusion that is empty.
   const hasRelated =

@@ -1,4 +1,5 @@
 /** Keeps users' text as text in the files that go with a video. */
+import { escapeText } from 'entities/escape';
 import { oneLine } from '#i18n/user-text';
 
 /** Embeddings and overrides would reorder the text after them. */
@@ -17,7 +18,7 @@ export function printable(text: string): string {
 
 /** A printable text without HTML tags or entities, as WebVTT and Markdown need it. */
 export function withoutHtml(text: string): string {
-  return printable(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  return escapeText(printable(text));
 }
 
 /** A text as one line of Markdown without any markup. */

@@ -1,5 +1,6 @@
 // The gallery: one page that plays every video of a folder, with captions and chapters. Needs nothing but the folder.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { escapeUTF8 } from 'entities/escape';
 import { LANGUAGES } from '#i18n/languages';
 import { printable } from '../layout/file-text';
 import { companionFiles, type Companions } from '../layout/plan';
@@ -114,13 +115,7 @@ function chapterOf({ seconds, label }: Entry['chapters'][number]) {
 }
 
 function html(text: string) {
-  const entities: Record<string, string> = {
-    '&': '&amp;',
-    '<': '&lt;',
-    '>': '&gt;',
-    '"': '&quot;',
-  };
-  return text.replace(/[&<>"\p{Cc}]/gu, (letter) => entities[letter] ?? '\ufffd');
+  return escapeUTF8(text.replace(/\p{Cc}/gu, '\ufffd'));
 }
 
 const SCRIPT = `

@@ -1,4 +1,5 @@
 /** Reads a frame that the browser has laid out, so that a slide's editable shapes are where the presentation has its text. */
+import { fromBase64 } from '@exodus/bytes/base64.js';
 import type { Box } from '#app/ui/layout/geometry';
 import { writableAsXml } from '#app/ui/xml';
 
@@ -179,8 +180,7 @@ async function pictureOf(element: HTMLImageElement | SVGSVGElement, box: Box): P
       ? element.src
       : `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(element))}`;
   const [, type, base64] = KEPT_PICTURES.exec(source) ?? [];
-  if (type !== undefined && base64 !== undefined)
-    return new Blob([Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))], { type });
+  if (type !== undefined && base64 !== undefined) return new Blob([fromBase64(base64)], { type });
   const image = Object.assign(new Image(), { src: source });
   await image.decode();
   const canvas = new OffscreenCanvas(box.width * PNG_SCALE, box.height * PNG_SCALE);

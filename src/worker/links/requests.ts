@@ -1,3 +1,4 @@
+import { isEqual } from 'es-toolkit';
 import type { FrameIndex } from '#core/ids';
 import t from '#texts/links';
 import type { RunFile } from '#files/run-format';
@@ -10,7 +11,6 @@ import type { Failure } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import { notFound, wrongInput } from '../validation/rejection';
 import { writeRunFile } from '../runs/run-file';
-import { sameData } from '#core/same-data';
 import type { RunContext } from '../runs/run-context';
 import { differs } from './checksum';
 import { replayLink, withLink, type Link } from './read-link';
@@ -107,7 +107,7 @@ async function idOfSameRun(
   for (const { runId, title, commandCount, problem } of repository.summaries()) {
     const head = repository.head(runId);
     const isSimilar = commandCount === file.commands.length && stemOf(title) === stemOf(file.title);
-    if (!isSimilar || head?.modelId !== file.modelId || !sameData(head.config, file.config))
+    if (!isSimilar || head?.modelId !== file.modelId || !isEqual(head.config, file.config))
       continue;
     const inMemory = runs.find(runId)?.open ?? repository.memory.get(runId);
     const stored =
@@ -115,7 +115,7 @@ async function idOfSameRun(
         ? await repository.store?.read(runId).catch(() => null)
         : null;
     const commands = inMemory?.track.commands ?? (stored?.undone === 0 ? stored.commands : null);
-    if (sameData(commands, file.commands)) return runId;
+    if (isEqual(commands, file.commands)) return runId;
   }
   return null;
 }

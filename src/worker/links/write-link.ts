@@ -1,5 +1,5 @@
+import { isEqual } from 'es-toolkit';
 import type { FrameIndex } from '#core/ids';
-import { sameData } from '#core/same-data';
 import type { TrackHandle } from '#engine/track-handle';
 import { writeLesson } from '#files/lesson-format';
 import { lessonOfBranch, outgoingLesson } from '#files/outgoing';
@@ -33,7 +33,7 @@ export async function shareCodeOf(
     return await writeShareCode({ ...position, text, lessonText: null });
   }
   const branch = {
-    shared: sameData(lesson?.config, track.config) ? sharedCommands(lesson, track) : null,
+    shared: isEqual(lesson?.config, track.config) ? sharedCommands(lesson, track) : null,
     showsConclusion: conclusionOf(lesson, track) !== null,
   };
   return await writeShareCode({

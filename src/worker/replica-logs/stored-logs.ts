@@ -1,3 +1,4 @@
+import { isEqual } from 'es-toolkit';
 import { isLive, type Command } from '#core/command';
 import type { TrackHandle } from '#engine/track-handle';
 import type { LogComparison, OfRun, StoredLogs } from '../protocol';
@@ -7,7 +8,6 @@ import { fallBackToMemory } from '../runs/save-run';
 import { compareStored } from '../storage/compare-logs';
 import { readHead } from '../storage/read-stored';
 import type { RunStore } from '../storage/run-store';
-import { sameData } from '#core/same-data';
 import { anyTrouble, StoreProblem } from '../storage/store-problem';
 import { headKey, storedReplicas } from '../storage/stored-format';
 
@@ -69,7 +69,7 @@ async function comparisonOf(store: RunStore | null, open: OpenRun): Promise<LogC
     await compareStored(store.keyValue, runId, track);
   } catch (error) {
     // The logs are read in several transactions, between which another tab can store more of the run.
-    if (!sameData((await store.read(runId))?.commands, stored.commands))
+    if (!isEqual((await store.read(runId))?.commands, stored.commands))
       return { kind: 'otherCommands' };
     throw error;
   }
@@ -86,7 +86,7 @@ function partWith(track: TrackHandle, commands: readonly Command[]): TrackHandle
   const same = isShorterLive ? commands.slice(0, -1) : commands;
   // Storing a command drops its undefined fields.
   const asStored: unknown = JSON.parse(JSON.stringify(track.commands.slice(0, same.length)));
-  if (!sameData(same, asStored)) return null;
+  if (!isEqual(same, asStored)) return null;
   if (!isShorterLive) return length === track.commands.length ? track : track.upTo(length);
   const part = track.upTo(length);
   part.replaceClock(last);

@@ -1,3 +1,4 @@
+import { isEqual } from 'es-toolkit';
 import { isLive, type Command } from '#core/command';
 import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
@@ -17,7 +18,6 @@ import {
   type Puts,
 } from './save-run';
 import { anyTrouble, browserTrouble } from '../storage/store-problem';
-import { sameData } from '#core/same-data';
 import type { TabMessage } from '../tabs/tab-message';
 import type { Role, TabCoordinator } from '../tabs/tabs';
 
@@ -250,7 +250,7 @@ export class ActiveRuns {
         const stored = await this.repository.store?.readSince(message.runId, settled);
         for (const [index, command] of (stored?.commands ?? []).entries()) {
           if (settled + index >= known) fullTrack.perform(command);
-          else if (!sameData(command, last)) fullTrack.replaceClock(command);
+          else if (!isEqual(command, last)) fullTrack.replaceClock(command);
         }
       }
     } catch (error) {

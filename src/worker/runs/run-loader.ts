@@ -1,9 +1,9 @@
+import { isEqual } from 'es-toolkit';
 import type { Scenario } from '#lessons/scenario';
 import { readTryPosition, type TryPosition } from '#input/try-position';
 import { readWhatIfId, whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
 import { isLive, type Command } from '#core/command';
 import type { FrameIndex, CommandNumber, Ms } from '#core/ids';
-import { sameData } from '#core/same-data';
 import { forkAt } from '#engine/fork';
 import { endsFrom } from '#engine/runs-clock';
 import type { TrackHandle } from '#engine/track-handle';
@@ -330,7 +330,7 @@ export class RunLoader {
     if (stored === null) return null;
     const { head, commands } = stored;
     const { config } = scenarioOfRun(scenario, { config: head.config, commands });
-    return sameData([head.config, commands], [config, scenarioRun(scenario).commands])
+    return isEqual([head.config, commands], [config, scenarioRun(scenario).commands])
       ? stored
       : null;
   }

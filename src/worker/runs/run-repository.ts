@@ -1,6 +1,6 @@
+import { isEqual } from 'es-toolkit';
 import { localizeScenario } from '#lessons/localize';
 import { RUN_FRAMES_MAX, TITLE_LENGTH_MAX } from '#core/limits';
-import { sameData } from '#core/same-data';
 import { freeTitle } from '#files/title';
 import type { KeyValue } from '../storage/key-value';
 import { EditHistory } from './edit-history';
@@ -170,7 +170,7 @@ export class RunRepository {
       frames,
     ];
     const isTwin = (head: Head): boolean =>
-      own?.kind === 'scenario' && head.runId !== runId && sameData(shapeOf(head), shapeOf(own));
+      own?.kind === 'scenario' && head.runId !== runId && isEqual(shapeOf(head), shapeOf(own));
     return new Set(this.heads().flatMap((head) => (isTwin(head) ? head.runId : [])));
   }
 

@@ -1,3 +1,4 @@
+import { isEqual } from 'es-toolkit';
 import { callsOf, printedLine } from '#content/chapter-code';
 import { ONE_MINUTE } from '#content/one-minute';
 import { isLive, isWait } from '#core/command';
@@ -16,7 +17,6 @@ import { stepsIn } from '#engine/story/step';
 import type { TrackHandle } from '#engine/track-handle';
 import t from '#texts/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
-import { sameData } from '#core/same-data';
 import { framesOfCommand, questionsIn } from './questions';
 import { LISTED_STEPS_MAX, storyStepsOf, withEventFrames } from './story-steps';
 
@@ -81,7 +81,7 @@ export function scenarioCommandCount(scenario: Scenario | null, track: TrackHand
 }
 
 function isConfigured(scenario: Scenario | null, track: TrackHandle): scenario is Scenario {
-  return scenario !== null && sameData(scenario.config, track.config);
+  return scenario !== null && isEqual(scenario.config, track.config);
 }
 
 export function scenarioSteps(

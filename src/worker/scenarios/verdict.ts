@@ -10,12 +10,12 @@
  * any of them left out. So a pause that does the work of a crash is right too. A first command that none of these can
  * follow is not recognized.
  */
+import { isEqual } from 'es-toolkit';
 import { guidesOf } from '#content/course/guides';
 import { type Command, isWait } from '#core/command';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Scenario } from '#lessons/scenario';
 import type { Verdict } from '../protocol';
-import { sameData } from '#core/same-data';
 import { faultsOf } from '../vary/faults';
 import { afterActions, obstacleOf } from './attempt';
 import { progressOf, startCommandOf } from './conclusion';
@@ -44,7 +44,7 @@ function movesOfSolution(scenario: Scenario, track: TrackHandle): number | null 
   if (solution === undefined) return null;
   let made = 0;
   for (const command of track.commands.slice(startCommandOf(scenario))) {
-    if (sameData(command, solution[made])) made += 1;
+    if (isEqual(command, solution[made])) made += 1;
     else if (!isWait(command)) return null;
   }
   return solves(scenario, track, solution.slice(made)) ? made : null;
@@ -69,7 +69,7 @@ function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] 
   for (const way of waysFrom(scenario, after, needed)) {
     if (way.length < needed) return 'right';
     hasWay = true;
-    if (undoing.some((command) => way.some((move) => sameData(move, command)))) continue;
+    if (undoing.some((command) => way.some((move) => isEqual(move, command)))) continue;
     if (partsDone(scenario, afterActions(scenario, before, ...way)) <= was) return 'right';
   }
   return hasWay || shortest === undefined ? 'neutral' : 'wrong';
@@ -93,7 +93,7 @@ function* waysFrom(
   for (const { track, made, left } of queue) {
     if (made.length >= longest) return;
     for (const [index, move] of left.entries()) {
-      if (left.findIndex((other) => sameData(other, move)) < index) continue;
+      if (left.findIndex((other) => isEqual(other, move)) < index) continue;
       if (++replays > REPLAYS_MAX) return;
       const next = { track: afterActions(scenario, track, move), made: [...made, move] };
       if (partsDone(scenario, next.track) > done) yield next.made;

@@ -1,4 +1,5 @@
 /** The runs of one Try it: the one that its author wrote, and a variation of it for each position. */
+import { isEqual } from 'es-toolkit';
 import type { FrameIndex } from '#core/ids';
 import { InputError } from '#core/model';
 import type { Frame } from '#engine/frame';
@@ -14,7 +15,6 @@ import type { TryChart } from '../protocol';
 import { replayInput } from '../runs/replay';
 import { runCommands } from '../runs/run-commands';
 import { scenarioRun } from '../storage/run';
-import { sameData } from '#core/same-data';
 import { Cancelled } from '../tasks/long-task';
 import { checkConfig } from '../validation/check-input';
 import { failureOf, Rejection } from '../validation/rejection';
@@ -213,7 +213,7 @@ function frameOf(
     return frames.findLast(({ after }) => after.view.nowMs <= untilMs)?.index;
   }
   const matching = frames.filter(({ event }) =>
-    Object.entries(shown.event).every(([name, value]) => sameData(Reflect.get(event, name), value)),
+    Object.entries(shown.event).every(([name, value]) => isEqual(Reflect.get(event, name), value)),
   );
   return matching.at(shown.at === 'first' ? 0 : -1)?.index;
 }

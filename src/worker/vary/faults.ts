@@ -1,9 +1,9 @@
+import { isEqual } from 'es-toolkit';
 import type { Command } from '#core/command';
 import type { FaultKind } from '#core/fault';
 import type { Ms } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import { modelOf } from '#models/index';
-import { sameData } from '#core/same-data';
 
 /** A fault or an operator's command in a run. Positions are those in the run's commands, from 0. */
 export interface Fault extends FaultKind {
@@ -49,7 +49,7 @@ export function faultsOf(track: TrackHandle): readonly Fault[] {
         faults.push(repairedOtherwise(track, fault, position) ?? fault);
         continue;
       }
-      isRepair ||= sameData(command, next);
+      isRepair ||= isEqual(command, next);
       const missing = rest[0]?.type === 'advanceClock' ? rest.slice(1) : rest;
       faults.push({ ...fault, missing, repairedBy: [...fault.repairedBy, { position, next }] });
     }

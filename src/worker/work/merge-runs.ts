@@ -1,8 +1,8 @@
+import { isEqual } from 'es-toolkit';
 import { isLive, type Command } from '#core/command';
 import { freeTitle } from '#files/title';
 import { originalId, placeOf, renaming, type Merged } from '#files/work-merge';
 import type { RunRepository } from '../runs/run-repository';
-import { sameData } from '#core/same-data';
 import type { CarriedRun } from './entries';
 import { ownRun } from './own-run';
 
@@ -69,10 +69,10 @@ function withLinks(run: CarriedRun, renamed: (id: string) => string): CarriedRun
 function contains(whole: CarriedRun, part: CarriedRun): boolean {
   const last = part.commands.length - 1;
   return (
-    sameData(whole.head.config, part.head.config) &&
+    isEqual(whole.head.config, part.head.config) &&
     part.commands.every(
       (command, at) =>
-        sameData(whole.commands[at], command) ||
+        isEqual(whole.commands[at], command) ||
         (at === last && playsOn(whole.commands[at], command)),
     )
   );

@@ -1,4 +1,4 @@
-import { escapeHtml } from '#i18n/user-text';
+import { escapeUTF8 } from 'entities/escape';
 import { parseWholeNumber } from '#input/whole-number';
 import { EMBED_VERSION } from './limits';
 import type { EmbedChoice } from './url';
@@ -85,12 +85,12 @@ export function deckHtml(given: {
     height: String(height),
     style: 'border: 0; max-width: 100%; max-height: none',
   });
-  return `${frame}\n<script src="${escapeHtml(script)}"></script>`;
+  return `${frame}\n<script src="${escapeUTF8(script)}"></script>`;
 }
 
 function iframeOf(attributes: Readonly<Record<string, string>>): string {
   const written = Object.entries(attributes).map(
-    ([name, value]) => `${name}="${escapeHtml(value)}"`,
+    ([name, value]) => `${name}="${escapeUTF8(value)}"`,
   );
   return `<iframe\n  ${written.join('\n  ')}\n></iframe>`;
 }

@@ -1,3 +1,5 @@
+import { fromBase64 } from '@exodus/bytes/base64.js';
+
 /** What the loader leaves for the page. */
 export interface Unpacked {
   /** The document before any script has changed it. */
@@ -16,9 +18,7 @@ export function unpacked(): Unpacked | undefined {
 /** A compressed part of this file. Rejects if it is damaged. */
 export async function unpack(name: string): Promise<string> {
   const base64 = document.querySelector(`[data-part="${name}"]`)?.textContent ?? '';
-  const binary = atob(base64);
-  const bytes = new Uint8Array(binary.length);
-  for (let at = 0; at < binary.length; at += 1) bytes[at] = binary.charCodeAt(at);
+  const bytes = fromBase64(base64.trim());
   const stream = new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'));
   return await new Response(stream).text();
 }

@@ -150,7 +150,7 @@ function joined([first = '', last = '']: readonly string[]): string {
   return last.startsWith(`${first} `) ? last : `${first} ${last}`.trim();
 }
 
-/** Unlike d3's parser, this one knows each row's line, and lets no stray quote swallow the rows after it. */
+/** After a stray quote in a typed list, csv-parse and d3 fail or swallow the following rows, which would lose students. */
 function rowsOf(text: string, separator: string, firstLine: number) {
   const cell = new RegExp(
     `(?: *"([^"]*(?:""[^"]*)*)" *|([^${separator}\n]*))([${separator}\n])`,

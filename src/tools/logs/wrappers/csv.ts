@@ -1,6 +1,6 @@
+import { dsvFormat } from 'd3';
 import { LIMITS } from '../limits';
 import { lastTimeIn, timeOfField } from '../text/time';
-import { closingQuote, splitCells } from './csv-cells';
 import { TEXT_FIELDS, TIME_FIELDS } from './fields';
 
 /** A quoted reply, a container's name, a host's name or a file name from grep. */
@@ -65,7 +65,7 @@ export class CsvTable {
   static withHeader(line: string, emit: Emit): CsvTable | null {
     const [prefix = ''] = PREFIX.exec(line) ?? [];
     const [separator = ','] = /[,;\t]/.exec(line.slice(prefix.length)) ?? [];
-    const { cells } = splitCells(line.slice(prefix.length), separator);
+    const [cells = []] = rowsOf(line.slice(prefix.length), separator);
     const names = cells.map((cell) => cell.trim().toLowerCase());
     const columnOf = (fields: readonly string[]) =>
       fields.map((field) => names.indexOf(field)).find((index) => index >= 0) ?? -1;
@@ -80,8 +80,8 @@ export class CsvTable {
     const { prefix, separator } = this.columns;
     const text = line.startsWith(prefix) ? line.slice(prefix.length) : line;
     const plain = { text, lineNumber, time: null };
-    const { cells, isOpen } = splitCells(text, separator);
-    const row = isOpen ? null : this.rowOf(text, cells, lineNumber);
+    const isOpen = endsInQuotedCell(text, separator);
+    const row = isOpen ? null : this.rowOf(text, lineNumber);
     // A whole row with a time shows that the row before it was cut off.
     if (this.open.length > 0 && (row?.time ?? null) !== null) this.closeRow();
     if (this.open.length > 0 || isOpen) this.continueRow(plain);
@@ -97,7 +97,8 @@ export class CsvTable {
   }
 
   private continueRow(line: Row): void {
-    const closes = this.open.length > 0 && closingQuote(line.text, 0) >= 0;
+    const closes =
+      this.open.length > 0 && !endsInQuotedCell(`"${line.text}`, this.columns.separator);
     this.open.push(line);
     this.openCharacters += line.text.length + 1;
     if (closes || this.openCharacters > LIMITS.lineCharacters) this.closeRow();
@@ -108,14 +109,14 @@ export class CsvTable {
     this.open = [];
     this.openCharacters = 0;
     const text = lines.map((line) => line.text).join('\n');
-    const { cells } = splitCells(text, this.columns.separator);
-    const row = this.rowOf(text, cells, lines[0]?.lineNumber ?? 0);
+    const row = this.rowOf(text, lines[0]?.lineNumber ?? 0);
     if (row === null) this.strays = this.strays.concat(lines);
     else this.add(row);
   }
 
-  private rowOf(line: string, cells: readonly string[], lineNumber: number): Row | null {
+  private rowOf(line: string, lineNumber: number): Row | null {
     const { columns } = this;
+    const [cells = []] = rowsOf(line, columns.separator);
     if (cells.length !== columns.count) return null;
     if (columns.separator === ',' && PLAIN_LOG_LINE.test(line)) return null;
     const text = cells[columns.text] ?? '';
@@ -152,4 +153,14 @@ export class CsvTable {
 
 function timeOfRow({ text, time }: Row): number | null {
   return lastTimeIn(text) ?? time;
+}
+
+function rowsOf(text: string, separator: string): string[][] {
+  // People type a space after a separator, but a quote opens a cell only directly after one.
+  return dsvFormat(separator).parseRows(text.replaceAll(/(?<=[,;\t]) (?="[^"])/g, ''));
+}
+
+/** Whether a further line would belong to the same row. */
+function endsInQuotedCell(line: string, separator: string): boolean {
+  return rowsOf(`${line}\nnext`, separator).length === 1;
 }

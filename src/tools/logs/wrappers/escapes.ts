@@ -1,22 +1,14 @@
-const NAMED: Readonly<Record<string, string>> = {
-  gt: '>',
-  lt: '<',
-  amp: '&',
-  quot: '"',
-  apos: "'",
-  nbsp: ' ',
-  rarr: '->',
-};
-const ENTITY = /&(?:amp;){0,3}(?:([a-z]{2,4})|#(\d{1,3}|x[\da-fA-F]{1,2}));/g;
+import { decodeHTMLStrict } from 'entities/decode';
+
+/** A text that was pasted from page to page has been escaped several times. */
+const ENTITY = /&(?:amp;){0,3}(#?\w{1,32};)/g;
 const TOOL_ROW = /Partition(?:Count)?:|, isrs:/;
 
 /** Undoes HTML's escapes. The number of lines stays the same. */
 export function withoutEntities(text: string): string {
-  return text.replace(ENTITY, (whole, name: string | undefined, digits: string) => {
-    if (name !== undefined) return NAMED[name] ?? whole;
-    const code = Number(`0${digits}`);
-    return code < 32 || code === 160 ? ' ' : String.fromCharCode(code);
-  });
+  return text.replace(ENTITY, (_, name: string) =>
+    decodeHTMLStrict(`&${name}`).replace(/[\s\p{Cc}]/gu, ' '),
+  );
 }
 
 /** Undoes what string literals, Markdown, syslog and word processors do to a line. The result may have several lines. */

@@ -64,7 +64,7 @@ describe('CSV', () => {
     },
   );
 
-  test.each([',', ';', '\t'])(
+  test.each([',', ', ', ';', '\t'])(
     'reads from the top down if the oldest row is first, with %j',
     (separator) => {
       const rows = [one, two, three].map((text, index) => [

@@ -9,7 +9,7 @@ const TIMEOUT_MINUTES = 2;
 const STDERR_MAX = 600;
 const WORD = /(?:"[^"]*"|'[^']*'|\\ |[^\s"'])+/g;
 
-/** Splits a command at spaces outside quotes. A backslash escapes only a space, so that Windows paths work. */
+/** Splits a command at spaces outside quotes. shell-quote would drop the backslashes of a Windows path, and an unclosed quote. */
 export function wordsOf(command: string): readonly string[] {
   if (command.replace(WORD, '').trim() !== '')
     throw new Error('--voice has a quote that is not closed.');

@@ -35,6 +35,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   help: () => [t().help],
 };
 
+/** shell-quote would run a line with an unclosed quote, and so change the grade of attempts that were handed in. */
 const TOKEN = /[|>;&]+|(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"|>;&\\])+|['"]/g;
 
 /** Throws TerminalError. */

@@ -1,4 +1,5 @@
 /** The story as a Markdown document for a post-mortem. Everything that comes from the input stays text. */
+import { toBase64 } from '@exodus/bytes/base64.js';
 import { oneLine } from '#i18n/user-text';
 import { brokersNamed, ended, paragraph, series } from '#i18n/words';
 import { lessonHash } from '../../explain/lessons';
@@ -203,7 +204,5 @@ function chartSvg(story: Story): string {
 }
 
 function base64(content: string): string {
-  return btoa(
-    Array.from(new TextEncoder().encode(content), (byte) => String.fromCharCode(byte)).join(''),
-  );
+  return toBase64(new TextEncoder().encode(content));
 }
