@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '#app/run/context';
-  import { preloading } from '#app/run/preloading';
+  import { preloadRuns } from '#app/run/preloading.svelte.ts';
   import { SLIDER_MAX } from '#app/run/step-slider';
   import t from '#texts/present';
   import type { Presentation } from './presentation.svelte';
@@ -8,6 +8,7 @@
   /** Replays the last movement, or drags through it. */
   const { presentation }: { presentation: Presentation } = $props();
   const { session } = getRunContext();
+  preloadRuns(session);
   const { movement } = $derived(presentation);
 </script>
 
@@ -26,7 +27,6 @@
     value={movement.progress}
     aria-label={t().scrubberName}
     title="{t().scrubberName} ([ ])"
-    {@attach preloading(session)}
     oninput={({ currentTarget }) => {
       presentation.scrubTo(currentTarget.valueAsNumber);
     }}

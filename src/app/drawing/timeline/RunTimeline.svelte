@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Overview, RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
-  import { preloading } from '../../run/preloading';
+  import { preloadRuns } from '../../run/preloading.svelte';
   import RunTracks from './RunTracks.svelte';
   import RunTransport from './RunTransport.svelte';
   import Timeline from './Timeline.svelte';
@@ -34,12 +34,13 @@
     ...given
   }: Props = $props();
   const { session } = getRunContext();
+  preloadRuns(session);
 
   const run = $derived(given.run ?? session.run);
   const overview = $derived(given.overview ?? session.overview);
 </script>
 
-<Timeline width={given.width} attachment={preloading(session)}>
+<Timeline width={given.width}>
   {#snippet children(width, stacked)}
     {#if run !== null && overview !== null}
       {@const isCompact = stacked && overview.underReplicated === undefined}

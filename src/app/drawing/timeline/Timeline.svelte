@@ -1,17 +1,15 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Attachment } from 'svelte/attachments';
   import { observeSize } from '../../ui/observe-size';
 
   /** Arranges the playback controls and the tracks. It sets its own height. */
   interface Props {
     /** By default the timeline fills the width of its parent. */
     readonly width?: number | undefined;
-    readonly attachment?: Attachment;
     /** Receives the width of the tracks, and whether the controls are above them. */
     readonly children: Snippet<[number, boolean]>;
   }
-  const { children, attachment, ...given }: Props = $props();
+  const { children, ...given }: Props = $props();
 
   /** In a timeline narrower than this, the controls are above the tracks instead of beside them. */
   const STACK_BELOW = 640;
@@ -25,7 +23,6 @@
 <div
   class="timeline"
   data-timeline
-  {@attach attachment}
   style:grid-template-columns={stacked ? '100%' : `${CONTROLS_WIDTH}px minmax(0, 1fr)`}
   {@attach observeSize((size) => {
     measuredWidth = size.width;

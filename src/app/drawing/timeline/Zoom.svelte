@@ -26,6 +26,11 @@
     { name: t().wholeRunButton, factor: Infinity, path: 'M-7-4V4M7-4V4M-7 0H7', isOff: false },
   ]);
 
+  $effect(() => zoom.loadDetails());
+  $effect(() => {
+    zoom.followPlayhead();
+  });
+
   /** A pinch on a touchpad arrives as a wheel with Ctrl. */
   function onwheel(event: WheelEvent): void {
     if ((!event.ctrlKey && !event.metaKey) || event.deltaY === 0) return;
@@ -40,8 +45,6 @@
 <div
   role="group"
   aria-label={t().zoomName}
-  {@attach zoom.loadDetails}
-  {@attach zoom.followPlayhead}
   {@attach (node: HTMLElement) =>
     on(node.parentElement ?? node, 'wheel', onwheel, { passive: false })}
 >

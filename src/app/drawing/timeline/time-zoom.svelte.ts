@@ -71,7 +71,7 @@ export class TimeZoom {
     return moment === null ? 0 : motionOf(moment).elapsedMs;
   }
 
-  /** An attachment. */
+  /** Keeps the playhead in the range. Run this in an effect. */
   readonly followPlayhead = (): void => {
     const {
       range,
@@ -87,7 +87,7 @@ export class TimeZoom {
     else if (followed !== range && hasMoved) this.show(followed);
   };
 
-  /** An attachment. */
+  /** Requests the details of the range, and returns a function that cancels the request. Run this in an effect. */
   readonly loadDetails = (): (() => void) | undefined => {
     const { session, player } = this.context;
     const { run, partition } = session;

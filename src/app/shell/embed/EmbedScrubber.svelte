@@ -4,7 +4,7 @@
   import { JUST_STARTED } from '../../run/pacing';
   import { nearestFrame } from '../../run/playable';
   import { performPlayerKey } from '../../run/player-keys';
-  import { preloading } from '../../run/preloading';
+  import { preloadRuns } from '../../run/preloading.svelte';
   import { SLIDER_MAX, stepSlider } from '../../run/step-slider';
   import { actionOf, pressOf } from '../../ui/keys';
   import type { Embedding } from './embedding.svelte';
@@ -13,6 +13,7 @@
   /** Where no timeline is shown, this drags through the step on screen. */
   const { embedding }: { embedding: Embedding } = $props();
   const { session, player } = getRunContext();
+  preloadRuns(session);
 
   const stops = $derived(framesOfStops(embedding.scene.stops));
   const from = $derived(nearestFrame(stops, session.index, -1) ?? embedding.scene.range.first);
@@ -35,7 +36,6 @@
     event.preventDefault();
     event.stopPropagation();
   }}
-  {@attach preloading(session)}
   oninput={({ currentTarget }) => {
     // The frame at the left end belongs to the step before, whose slider would replace this one.
     player.seek(Math.max(from + JUST_STARTED, slider.positionAt(currentTarget.valueAsNumber)));

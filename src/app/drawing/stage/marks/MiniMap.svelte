@@ -29,9 +29,9 @@
   let target = $state<number | null>(null);
   const position = $derived(Math.min(target ?? map.first, map.latest));
 
-  function forgetReachedTarget(): void {
+  $effect(() => {
     if (position === map.first) target = null;
-  }
+  });
 
   function moveTo(first: number): void {
     const held = first < map.latest ? Math.max(0, first) : undefined;
@@ -82,7 +82,6 @@
       aria-valuemax={map.latest}
       aria-valuenow={map.first}
       aria-valuetext={map.description}
-      {@attach forgetReachedTarget}
       {onkeydown}
       {onpointerdown}
       {onpointermove}

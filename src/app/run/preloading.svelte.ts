@@ -1,0 +1,9 @@
+import { nextPaint } from './pacing';
+import type { Session } from './session.svelte';
+
+/** Preloads all frames of each run with a playing axis after its first paint. A component that drags through a run calls this as it initializes. */
+export function preloadRuns(session: Session): void {
+  $effect(() => {
+    if (session.overview?.playing !== undefined) void nextPaint().then(() => session.preload());
+  });
+}
