@@ -96,6 +96,10 @@
     }, IDLE_MS);
   }
 
+  $effect(presentation.prepareAhead);
+  $effect(presentation.save);
+  $effect(presentation.announceQuestion);
+
   onMount(() => {
     const letScreenGo = enterFullscreen();
     const letSleep = keepAwake();
@@ -154,9 +158,6 @@
   class:try={isTryIt}
   class:split={isSplit}
   class:slide={showsOnlySlide}
-  {@attach presentation.prepareAhead}
-  {@attach presentation.save}
-  {@attach presentation.announceQuestion}
   style:--stage-height={`${(isTryIt ? TRY_STAGE_SHARE : STAGE_SHARE) * 100}%`}
   style:--slow-motion={player.pace === 'normal' ? undefined : 'hidden'}
   data-theme={theme.current === 'system' ? 'light' : theme.current}

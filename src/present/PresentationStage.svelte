@@ -92,6 +92,8 @@
   const HELD_MS = 250;
   let pressedAt = 0;
 
+  $effect(opening.showEachTime);
+
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);
     const room = { width, height, phone, scale };
@@ -116,7 +118,6 @@
   class="stage"
   data-testid="stage"
   {@attach observeSize(resized)}
-  {@attach opening.showEachTime}
   onmousedown={(event) => {
     // Pointing must not move the focus: the next key press would show the audience a focus ring on a broker.
     event.preventDefault();

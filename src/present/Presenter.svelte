@@ -50,7 +50,7 @@
   );
 
   // The old preview stays until the new one is ready, so that the pane does not flash.
-  function loadPreview(): () => void {
+  $effect(() => {
     let isWanted = true;
     const atEnd = whatIf === null ? t().lastStep : t().returnsToTalk;
     void previewOf(presentation, session)
@@ -59,7 +59,9 @@
         if (isWanted) preview = found ?? atEnd;
       });
     return () => (isWanted = false);
-  }
+  });
+
+  $effect(presentation.prepareAhead);
 
   onMount(() => {
     const letSleep = keepAwake();
@@ -98,7 +100,6 @@
   class:small={small.current}
   data-theme={theme.current === 'system' ? 'dark' : theme.current}
   data-testid="presenter"
-  {@attach presentation.prepareAhead}
 >
   <header class="inline">
     <div class="title">
@@ -118,7 +119,7 @@
       <PresenterList {navigation} times={plan.map(clockText)} onjump={presentation.jump} />
     </PresenterMenu>
   </header>
-  <div class="panes" {@attach loadPreview}>
+  <div class="panes">
     <div class="words">
       <PresenterNotes text={presentation.spoken} />
       {#if question !== null}

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { slideUrl } from '#files/slide-link';
   import { codeLines, slideLines, type PlaylistSlide } from '#lessons/playlist';
-  import { dependOn } from '#app/ui/depend-on';
   import { textWidth } from '#app/ui/layout/text';
   import { pageUrl } from '#app/ui/page-link';
   import { shrinkToFit } from './shrink-to-fit';
@@ -37,7 +36,8 @@
   let naturalHeight = $state(0);
 
   function fit(element: HTMLElement): () => void {
-    dependOn(slide);
+    // Another slide may need another font size.
+    slide;
     return shrinkToFit(element);
   }
 </script>

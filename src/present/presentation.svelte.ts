@@ -130,7 +130,7 @@ export class Presentation {
     this.navigation.inTurn(done);
   }
 
-  /** Attach this to the window's view. The worker prepares later steps while the picture is at rest. */
+  /** The window's view runs this in an effect. The worker prepares later steps while the picture is at rest. */
   readonly prepareAhead = (): void => {
     const { stepsAhead } = this.navigation;
     if (!this.context.player.playing) untrack(() => void this.lookahead.prepare(stepsAhead));
@@ -154,7 +154,7 @@ export class Presentation {
     void this.link.adopt(latest).then(open);
   };
 
-  /** Also attach this to the audience view, because a slide can appear long after the press that led to it. */
+  /** The audience view also runs this in an effect, because a slide can appear long after the press that led to it. */
   readonly save = (): void => {
     const { latest, isFollowing } = this.link;
     const { following } = this.navigation.state();
@@ -390,7 +390,7 @@ export class Presentation {
     });
   };
 
-  /** Attach this to the audience view. */
+  /** The audience view runs this in an effect. */
   readonly announceQuestion = (): void => {
     if (this.navigation.question !== null) this.link.announceQuestion();
   };

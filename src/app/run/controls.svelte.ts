@@ -1,7 +1,6 @@
 import type { Command, CommandOf } from '#core/command';
 import { CONTROL_KINDS, thingOf, type ControlKind, type ControlledThing } from '#core/control';
 import type { Selection } from '#core/model';
-import { dependOn } from '../ui/depend-on';
 import type { Commands } from './commands.svelte';
 import type { Session } from './session.svelte';
 
@@ -21,9 +20,10 @@ export class Controls {
   /** The command that a demonstration is about to give. The stage points at its control. */
   pointsAt = $state.raw<Command | null>(null);
 
-  /** The settings of the next hand-made request. They are reset when another scenario, or another model's sandbox, opens. */
+  /** The settings of the next hand-made request. */
   nextRequest: NextRequest = $derived.by(() => {
-    dependOn(this.scenarioOrModel);
+    // The settings are reset when another scenario, or another model's sandbox, opens.
+    this.scenarioOrModel;
     return { acks: 'all', epochsBehind: 0 };
   });
 

@@ -108,7 +108,7 @@ export class Debriefing {
     if (session.selection.kind === 'record') void session.select({ kind: 'frame' });
   }
 
-  /** Opens and closes debriefs as playback moves. Attach this to the layout that shows them. */
+  /** Opens and closes debriefs as playback moves. The layout that shows them runs this in an effect. */
   readonly follow = (): void => {
     const { shown, awaited, experiment, session, player } = this;
     const { run, index } = session;

@@ -1,6 +1,5 @@
 import { untrack } from 'svelte';
 import type { RunInfo } from '#worker/protocol/index';
-import { dependOn } from '../ui/depend-on';
 import type { Moment } from './moment';
 import { nextPaint } from './pacing';
 import type { Session } from './session.svelte';
@@ -15,6 +14,8 @@ export class Opening {
   isRewinding = $state(false);
   /** Whether a component that shows openings is on screen. */
   isEnabled = $state(false);
+  /** Identifies the effect that enabled openings last. */
+  private owner: symbol | null = null;
   private endedIn = $state<number | null>(null);
   private drawn = $state.raw<{ run: RunInfo; position: number; moment: Moment } | null>(null);
 
@@ -47,7 +48,7 @@ export class Opening {
     return drawn !== null && this.isShown && drawn.run === session.run ? drawn : session;
   }
 
-  /** Enables openings. Attach this to a component that shows them. */
+  /** Enables openings. A component that shows them runs this in an effect. */
   readonly show = (): (() => void) => this.follow({ returns: false });
 
   /** Like `show`, for a talk: the opening is shown again whenever the playhead returns to the start. */
@@ -56,14 +57,18 @@ export class Opening {
   private follow({ returns }: { returns: boolean }): () => void {
     const { visit, isAtFirstFrame, isRewinding } = this;
     // Redraw when the moment changes, because frames are fetched again when the stage changes its size.
-    if (isAtFirstFrame) dependOn(this.session.moment);
+    if (isAtFirstFrame) this.session.moment;
     untrack(() => {
       this.isEnabled = true;
       if (!this.isShown) this.drawn = null;
       if (!isAtFirstFrame) this.endedIn = returns ? null : visit;
       else if (this.isShown && !isRewinding) void this.draw(this.session.run?.symptomAt ?? 0);
     });
-    return () => (this.isEnabled = false);
+    // When one component takes over from another, the new effect can run before the old one is torn down.
+    const owner = (this.owner = Symbol());
+    return () => {
+      if (this.owner === owner) this.isEnabled = false;
+    };
   }
 
   readonly end = (): void => {

@@ -3,7 +3,6 @@ import type { BrokerId } from '#core/ids';
 import { sameValue } from '#lessons/probe';
 import type { ProbeValue } from '#lessons/scenario';
 import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
-import { dependOn } from '../ui/depend-on';
 import { FirstAnswers } from './first-answers';
 import { shownFrame } from './motion';
 import type { Session } from './session.svelte';
@@ -43,7 +42,8 @@ export class Predictions {
 
   /** The brokers that are marked on the stage, for a guess that is not complete yet. */
   marked: readonly BrokerId[] = $derived.by(() => {
-    dependOn(this.question);
+    // Each question starts without marks.
+    this.question;
     return [];
   });
 

@@ -72,7 +72,7 @@ export class Prompts {
     return this.hasProblems && (this.session.run?.symptomAt ?? null) !== null;
   }
 
-  /** Enables the prompt for a lesson's problem. Attach it, like `showQuestions`, to a component that shows such prompts. */
+  /** Enables the prompt for a lesson's problem. A component that shows such prompts runs it, like `showQuestions`, in an effect. */
   readonly showProblems = (): (() => void) => {
     this.hasProblems = true;
     return () => (this.hasProblems = false);

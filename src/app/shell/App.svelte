@@ -12,7 +12,6 @@
   import type { Simulator } from '../run/simulator';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { setUiContext } from '../ui/context';
-  import { dependOn } from '../ui/depend-on';
   import { setFileOpener } from '../ui/file-opener';
   import { actionOf, pressOf } from '../ui/keys';
   import { pageLanguage } from '../ui/language.svelte';
@@ -155,7 +154,7 @@
     const { run, index, moment } = session;
     const counts = !player.dragging && !savedWork.isLoading;
     // A goal is met only when playback has arrived at its frame.
-    dependOn(session.restsAt);
+    session.restsAt;
     untrack(() => {
       if (moment !== null && router.content === null) {
         if (counts) progress.saw(run, index);
@@ -166,7 +165,7 @@
   });
   $effect(() => {
     // Another URL can be another history entry.
-    dependOn(router.hash);
+    router.hash;
     markHistoryEntry(presentation.active && router.content === null);
   });
 

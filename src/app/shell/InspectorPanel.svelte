@@ -1,8 +1,8 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import OfOnePartition from '../features/partition/OfOnePartition.svelte';
   import { getRunContext } from '../run/context';
   import type { PanelProps } from '../run/panel-props';
-  import { dependOn } from '../ui/depend-on';
   import { keepFocus } from '../ui/keep-focus';
   import type { Inspector } from './inspector.svelte';
   import t from '#texts/shell';
@@ -20,7 +20,8 @@
   const shown = $derived(tabs.find(({ id }) => id === (chosen?.foldedIn ?? chosen?.id)) ?? tabs[0]);
 
   function scrollToChosen(content: HTMLElement): void {
-    dependOn(inspector.panel);
+    // Choosing another panel scrolls again.
+    inspector.panel;
     const part =
       content.querySelector<HTMLElement>('.folded[open]') ??
       document.activeElement?.closest<HTMLElement>('.folded');
@@ -33,15 +34,13 @@
     panel.focus();
   }
 
-  /** If the focus goes with the inspector, it returns to the button that opens it. */
-  function returnFocus(): () => void {
-    return () => {
-      queueMicrotask(() => {
-        if (document.activeElement === document.body)
-          document.getElementById('why-button')?.focus({ preventScroll: true });
-      });
-    };
-  }
+  // If the focus goes with the inspector, it returns to the button that opens it.
+  onDestroy(() => {
+    queueMicrotask(() => {
+      if (document.activeElement === document.body)
+        document.getElementById('why-button')?.focus({ preventScroll: true });
+    });
+  });
 
   function keydown(event: KeyboardEvent): void {
     const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
@@ -60,7 +59,7 @@
     </OfOnePartition>{:else}<panel.component {run} {moment} />{/if}
 {/snippet}
 
-<div class="head" {@attach returnFocus}>
+<div class="head">
   <div
     class="tabs"
     role="tablist"

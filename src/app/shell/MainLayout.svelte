@@ -22,7 +22,6 @@
   import { pageTools } from '../run/page-tool';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { getUiContext } from '../ui/context';
-  import { dependOn } from '../ui/depend-on';
   import { keepFocus } from '../ui/keep-focus';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
@@ -164,19 +163,38 @@
   const opensOnProblem = $derived(!hasSidePanel && !inSpaceTime && task === null);
   const asksQuestions = $derived(ending.part !== 'challenge');
 
-  function uncoverEditor(): void {
-    untrack(inspector.close);
-  }
-
-  /** Where the inspector is a sheet, it would hide a question, the takeaway, a challenge's task and each verdict. */
-  function uncoverPrompt(): void {
+  // The inspector would cover an editor that has just opened.
+  $effect(() => {
+    if (editedLesson !== null) untrack(inspector.close);
+  });
+  $effect(() => {
+    if (run !== null) labelEarlierRun(run, toast);
+  });
+  $effect(debriefing.follow);
+  $effect(() => {
+    if (!hasFrame) return;
+    for (const chunk of prefetched) chunk.load();
+    // A failure is shown when a click needs that code.
+    untrack(() => void session.request({ type: 'prefetch' }).catch(() => undefined));
+  });
+  $effect(() => (opensOnProblem ? opening.show() : undefined));
+  $effect(() => (opensOnProblem ? prompts.showProblems() : undefined));
+  $effect(() => (asksQuestions ? prompts.showQuestions() : undefined));
+  // Where the inspector is a sheet, it would hide a question, the takeaway, a challenge's task and each verdict.
+  $effect(() => {
     const isAsking = ending.part !== null || prompts.current === 'question' || tryIt !== null;
     const hasNews = run?.isOwn === false || commands.isSettling;
     if (stacked.current && isAsking && hasNews) untrack(inspector.close);
-  }
+  });
+  $effect(ending.resetWhenLeft);
 
   function scrollToTop(node: HTMLElement): void {
-    dependOn(prompts.current, prompts.judged, ending.isSolved, awaitedLabel, hasSidePanel);
+    // Each of these brings a new text, which is read from its top.
+    prompts.current;
+    prompts.judged;
+    ending.isSolved;
+    awaitedLabel;
+    hasSidePanel;
     node.scrollTop = 0;
   }
 
@@ -187,13 +205,6 @@
   function startTabbing(part: HTMLElement): void {
     if (document.activeElement?.matches('body, header a, .top, .caption') === true)
       part.focus({ preventScroll: true });
-  }
-
-  function prefetch(): void {
-    if (!hasFrame) return;
-    for (const chunk of prefetched) chunk.load();
-    // A failure is shown when a click needs that code.
-    untrack(() => void session.request({ type: 'prefetch' }).catch(() => undefined));
   }
 
   /** The number of visible offsets follows the size of the stage. */
@@ -292,9 +303,6 @@
 {/snippet}
 
 <main
-  {@attach () => {
-    if (run !== null) labelEarlierRun(run, toast);
-  }}
   class:inspecting={hasSidePanel}
   class:sideways={isSideways}
   class:crowded={hasSidePanel && mainWidth < THREE_COLUMNS_WIDTH}
@@ -305,13 +313,6 @@
   class:judging={prompts.judged !== null}
   class:debriefing={debriefing.shown !== null}
   {@attach observeSize((size) => ({ width: mainWidth, height: mainHeight } = size))}
-  {@attach debriefing.follow}
-  {@attach prefetch}
-  {@attach opensOnProblem && opening.show}
-  {@attach opensOnProblem && prompts.showProblems}
-  {@attach asksQuestions && prompts.showQuestions}
-  {@attach uncoverPrompt}
-  {@attach ending.resetWhenLeft}
 >
   <div
     class="top"
@@ -426,7 +427,6 @@
         aria-label={editorMenu().editLesson}
         data-testid="editor"
         hidden={inspector.isOpen}
-        {@attach uncoverEditor}
       >
         <ChunkOutlet chunk={lessonEditor}>
           {#snippet children({ default: EditorPanel })}

@@ -5,7 +5,6 @@
   import { currentSectionLink } from '../features/share/article-link';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
-  import { dependOn } from '../ui/depend-on';
   import { contentTitle } from '../ui/routes/content-pages';
   import common from '#texts/common';
   import { switchLanguage } from './actions';
@@ -48,7 +47,8 @@
     return [run?.runId, run?.commands.at(-1)?.frame, dialogs.current?.kind].join();
   });
   let isOpen = $derived.by(() => {
-    dependOn(situation);
+    // The menu closes when the situation changes.
+    situation;
     return false;
   });
   let root = $state<HTMLElement>();

@@ -40,16 +40,16 @@
     moment === null || moment.frame.hidesClock ? '' : runningClockText(motionOf(moment)),
   );
 
-  function moveScrubber(): void {
-    if (scrubber === null) return;
+  $effect(() => {
+    if (scrubber === null || moment === null) return;
     scrubber.ariaValueText = player.playing ? null : clock;
     if (player.playing) scrubber.valueAsNumber = slider.valueAt(session.position);
-  }
+  });
 </script>
 
 {#if run !== null && moment !== null}
   <FigureStage {run} {moment} form={isWide.current ? 'wide' : 'narrow'} />
-  <span data-testid="clock" {@attach moveScrubber}>{clock}</span>
+  <span data-testid="clock">{clock}</span>
 {/if}
 
 <style>

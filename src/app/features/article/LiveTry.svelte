@@ -11,19 +11,18 @@
   const { session, discovery } = setRunContext(untrack(() => context));
   const { run, moment } = $derived(session);
 
-  /** The figure's link opens the player at the reader's values. */
-  function keepLink(): void {
+  // The figure's link opens the player at the reader's values.
+  $effect(() => {
     if (link !== null && run !== null) link.hash = formatRoute(run, null);
-  }
+  });
+
+  $effect(() => {
+    figure.toggleAttribute('data-discovered', discovery.hasRule);
+  });
 </script>
 
-<div
-  {@attach keepLink}
-  {@attach () => void figure.toggleAttribute('data-discovered', discovery.hasRule)}
->
-  {#if run?.tryIt && moment !== null}
-    <TryLayout {run} {moment} headline={run.tryIt.result.headline} hint={discovery.hint}>
-      <TryPanel tryIt={run.tryIt} isCompact />
-    </TryLayout>
-  {/if}
-</div>
+{#if run?.tryIt && moment !== null}
+  <TryLayout {run} {moment} headline={run.tryIt.result.headline} hint={discovery.hint}>
+    <TryPanel tryIt={run.tryIt} isCompact />
+  </TryLayout>
+{/if}

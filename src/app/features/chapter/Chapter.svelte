@@ -27,7 +27,7 @@
   );
 </script>
 
-<article class="flow" {@attach entries.load} {@attach experiment.load}>
+<article class="flow">
   <h1 tabindex="-1">{contentTitle('chapter')}</h1>
   <p class="muted">{t().whatItIs}</p>
   <p>{t().notKafka} <a href="#/library">{t().courseLink}</a></p>

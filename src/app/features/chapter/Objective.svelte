@@ -14,7 +14,7 @@
   );
 </script>
 
-<a class="card" href={startHash({ modelId: 'minikafka', id })} {@attach picture.load}>
+<a class="card" href={startHash({ modelId: 'minikafka', id })}>
   <div class="stack">
     <h3>{name}</h3>
     <p>{firstSentence(picture.value?.steps[0]?.text ?? '')}</p>

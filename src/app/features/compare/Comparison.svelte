@@ -56,25 +56,25 @@
   let screen = $state<HTMLElement>();
   let presentButton = $state<HTMLElement>();
 
-  function openInLanguage(): void {
+  $effect(() => {
     const language = pageLanguage.current;
     untrack(() => {
       // The worker handles requests in order, so the comparison's texts are in this language.
       void session.setWorkerLanguage(language);
       void comparison.open(route.at);
     });
-  }
+  });
 
-  function followRoute(): void {
+  $effect(() => {
     const { at } = route;
     untrack(() => {
       comparison.follow(at);
     });
-  }
+  });
 
-  function nameDocument(): void {
+  $effect(() => {
     if (info !== null) document.title = tabTitle(info.title);
-  }
+  });
 
   onMount(() => () => {
     player.pause();
@@ -102,7 +102,6 @@
 </script>
 
 <svelte:window onkeydown={keydown} />
-<svelte:document {@attach openInLanguage} {@attach followRoute} {@attach nameDocument} />
 
 {#if comparison.problem !== null}
   <div class="message flow">

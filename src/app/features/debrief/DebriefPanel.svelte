@@ -4,7 +4,6 @@
   import type { DebriefReport } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import type { ShownDebrief } from '../../run/debriefing.svelte';
-  import { dependOn } from '../../ui/depend-on';
   import { openComparison } from '../../ui/routes/comparison-route';
   import DebriefLines from './DebriefLines.svelte';
   import t from '#texts/debrief';
@@ -22,10 +21,11 @@
   const showsRemedy = $derived(remedy !== null && isUnfolded);
   const isBusy = $derived(report?.isDone !== true && !hasFailed);
 
-  /** Keeps the worker's replays going while the debrief is open. New frames come with another language, and so do its words. */
-  function investigate(): () => void {
+  // Keeps the worker's replays going while the debrief is open.
+  $effect(() => {
     const { query } = shown;
-    dependOn(session.generation);
+    // New frames come with another language, and so do the words of the debrief.
+    session.generation;
     let isOpen = true;
     void untrack(async () => {
       const isAnswered = await session.attempt(async () => {
@@ -44,7 +44,7 @@
       hasFailed = !isAnswered;
     });
     return () => (isOpen = false);
-  }
+  });
 
   /** The run has paused by itself or a count was pressed, so the keyboard and screen readers continue here. */
   function takeFocus(node: HTMLElement): void {
@@ -59,7 +59,6 @@
   aria-describedby="debrief-outcome"
   data-testid="debrief"
   tabindex="-1"
-  {@attach investigate}
   {@attach takeFocus}
 >
   <div class="story">

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Attachment } from 'svelte/attachments';
   import { TITLE_LENGTH_MAX } from '#core/limits';
   import { without, withTryIt } from '#lessons/edit';
   import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '#lessons/lesson-limits';
@@ -42,7 +41,9 @@
     ]),
   );
 
-  const findMeasures: (runs: string) => Attachment = () => () => {
+  $effect(() => {
+    // Other runs have other measures.
+    runs;
     const search = new AbortController();
     measures = MEASURE_NAMES;
     // The chart runs the same positions, and reports one that fails.
@@ -50,7 +51,7 @@
     return () => {
       search.abort();
     };
-  };
+  });
 
   async function measure(signal: AbortSignal): Promise<void> {
     const scenarioId = await editor.savedId();
@@ -105,7 +106,7 @@
   }
 </script>
 
-<label class="field" {@attach findMeasures(runs)}>
+<label class="field">
   {t().question}
   <input
     type="text"

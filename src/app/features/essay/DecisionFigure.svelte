@@ -22,18 +22,18 @@
     player.show((options.find((option) => option.value === value) ?? options[0]).story, 'start');
   }
 
-  function noteOutcome(): void {
+  $effect(() => {
     if (chosen === null || !player.shown.isOver) return;
     seen.add(chosen);
     reveal(choices?.closest('figure'));
-  }
+  });
 
   function askForChoice(): void {
     choices?.querySelector('input')?.focus();
   }
 </script>
 
-<div class="choices" class:open={chosen === null} bind:this={choices} {@attach noteOutcome}>
+<div class="choices" class:open={chosen === null} bind:this={choices}>
   <Segmented name="figure-{name}" legend={question} {options} value={chosen} onchange={choose} />
   <div class="outcomes" data-testid="outcomes">
     {#each options as { value, story } (value)}<OutcomeText

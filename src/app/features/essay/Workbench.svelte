@@ -54,10 +54,12 @@
     if (named === null) substitute = linked;
   }
 
-  function keepLink(): void {
+  // Keeps the URL at the reader's design, once that differs from the one that was opened.
+  $effect(() => {
+    if (!isWhole) return;
     linked ??= trial.chosen;
     if (trial.chosen !== linked) history.replaceState(null, '', `#${designFragment(trial.chosen)}`);
-  }
+  });
 
   onMount(followLink);
 </script>
@@ -70,7 +72,7 @@
 
 <svelte:window onhashchange={followLink} />
 
-<div class="bench" aria-busy={trial.isBusy} {@attach isWhole && keepLink}>
+<div class="bench" aria-busy={trial.isBusy}>
   <div class="questions">
     <div class="design stack">
       <h4>{designs().yourDesign}</h4>

@@ -19,7 +19,7 @@
   const LINES_AROUND = 150;
   let all = $state.raw<readonly FrameSentence[]>([]);
 
-  function loadSentences(): void {
+  $effect(() => {
     // The run is replaced when it grows or the language changes, and its sentences change with it.
     if (session.run === null) return;
     const range = { from: Math.max(0, index - LINES_AROUND), to: index + LINES_AROUND };
@@ -29,7 +29,7 @@
         all = (await session.request({ type: 'sentences', ...range, partition })).sentences;
       });
     });
-  }
+  });
 
   /** Shorter stretches are what things take that are under way. */
   const LONG_MS = 800;
@@ -42,7 +42,7 @@
   const isTimed = $derived(sentences[0]?.nowMs !== sentences.at(-1)?.nowMs);
 </script>
 
-<div class="flow" data-testid="events" {@attach loadSentences}>
+<div class="flow" data-testid="events">
   <p class="fine"><a href="#/transcript">{t().transcriptLink}</a></p>
   {#if sentences.length === 0}
     <p class="fine">{t().loading}</p>

@@ -1,6 +1,5 @@
 <script lang="ts">
   import t from '#texts/export';
-  import { dependOn } from '../../ui/depend-on';
   import type { Exporter } from './exporter.svelte';
   import ExportProgress from './ExportProgress.svelte';
   import ExportResult from './ExportResult.svelte';
@@ -11,14 +10,16 @@
   const { phase } = $derived(exporter);
   const { kind } = $derived(phase);
   /** What the user wants to do, while the question is on screen. */
-  let asked = $derived.by<(() => void) | null>(nullInEachPhase);
-  let isSaved = $derived.by<true | null>(nullInEachPhase);
-  const isAtRisk = $derived(kind === 'working' || (kind === 'made' && !isSaved));
-
-  function nullInEachPhase(): null {
-    dependOn(kind);
+  let asked = $derived.by<(() => void) | null>(() => {
+    // The question lasts for one phase.
+    kind;
     return null;
-  }
+  });
+  /** The URLs of the last result that was saved. */
+  let savedUrls = $state.raw<readonly string[] | null>(null);
+  const isAtRisk = $derived(
+    kind === 'working' || (phase.kind === 'made' && phase.urls !== savedUrls),
+  );
 
   function confirm(action: () => void): void {
     if (isAtRisk) asked = action;
@@ -30,19 +31,19 @@
     confirm(kind === 'working' ? exporter.reset : onclose);
   }
 
-  const guard = () =>
-    guardExport((cause) => {
+  $effect(() => {
+    if (!isAtRisk) return undefined;
+    return guardExport((cause) => {
       if (cause === 'escape' && asked !== null) asked = null;
       else leave();
     });
+  });
 
   /** The button that was pressed last is gone. */
   function focused(node: HTMLButtonElement): void {
     node.focus();
   }
 </script>
-
-<svelte:window {@attach isAtRisk && guard} />
 
 {#if phase.kind === 'working'}<ExportProgress {phase} />{/if}
 {#if asked !== null}
@@ -61,7 +62,7 @@
 {:else if phase.kind === 'made'}
   <ExportResult
     {phase}
-    onsave={() => (isSaved = true)}
+    onsave={() => (savedUrls = phase.urls)}
     onagain={confirm.bind(null, exporter.reset)}
     onclose={leave}
   />

@@ -18,9 +18,11 @@
   }
   const { player, course, isStill = false }: Props = $props();
   const isDone = $derived(player.action === 'again');
+
+  $effect(() => player.play());
 </script>
 
-<div class="hero" {@attach player.play}>
+<div class="hero">
   <div class="intro">
     <h1 tabindex="-1">{t().headline} <span>{t().doubt}</span></h1>
     <p class="muted">{t().lead}</p>

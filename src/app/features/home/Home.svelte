@@ -60,7 +60,7 @@
     </ChunkOutlet>
   {/if}
 </OneMinute>
-<div {@attach runs.load} {@attach stored.load}>
+<div>
   {#if visit !== null}
     <button type="button" class="large" data-testid="resume" onclick={onresume}>
       <span class="muted">{t().resume} <span aria-hidden="true">›</span></span>

@@ -31,7 +31,7 @@
   const sideways = new MediaQuery('(height < 560px) and (orientation: landscape)');
   const phone = $derived(size.width < PHONE_WIDTH && !sideways.current);
 
-  function open(): void {
+  $effect(() => {
     const language = pageLanguage.current;
     void untrack(async () => {
       const { wanted } = session;
@@ -46,7 +46,7 @@
         { onshown },
       );
     });
-  }
+  });
 
   let isDestroyed = false;
   onDestroy(() => {
@@ -64,7 +64,6 @@
 <div
   class="player"
   class:sideways={sideways.current}
-  {@attach open}
   aria-busy={run === null || session.isBusy}
   {@attach (node) => on(node, 'keydown', keydown)}
 >

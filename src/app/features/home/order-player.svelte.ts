@@ -38,7 +38,7 @@ export class OrderPlayer {
     else this.choose(this.action === 'tryAll' ? 'all' : '1');
   };
 
-  /** An attachment, which schedules the next still whenever one is shown. */
+  /** Run in an effect, this schedules the next still whenever one is shown. */
   readonly play = (): (() => void) | undefined => {
     if (this.action !== 'skip') return undefined;
     const timer = setTimeout(this.act, STILL_MS);

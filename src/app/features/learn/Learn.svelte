@@ -9,7 +9,6 @@
   import { getRunContext } from '../../run/context';
   import { pageTools } from '../../run/page-tool';
   import { Chunk } from '../../ui/chunk.svelte';
-  import { dependOn } from '../../ui/depend-on';
   import { glossaryParts } from '../../ui/glossary/glossary';
   import { glossaryText } from '../../ui/glossary/glossary-text';
   import { pageLanguage } from '../../ui/language.svelte';
@@ -103,14 +102,17 @@
   ]);
   let input = $state<HTMLInputElement>();
 
-  function goToPart(): void {
-    dependOn(isLoading, catalogue);
+  // Goes to the part that a link has named.
+  $effect(() => {
+    // The part may appear only once the lists have arrived.
+    isLoading;
+    catalogue;
     const target = part === null ? null : document.getElementById(part);
     if (target === null) return;
     target.focus();
     target.scrollIntoView();
     untrack(onreached);
-  }
+  });
 
   function searchFor(text: string): void {
     query = text;
@@ -118,13 +120,7 @@
   }
 </script>
 
-<div
-  class="learn"
-  {@attach entries.load}
-  {@attach glossary.load}
-  {@attach own.follow}
-  {@attach goToPart}
->
+<div class="learn">
   <div class="flow">
     <header class="inline spread">
       <h1 tabindex="-1">{contentTitle('library')}</h1>

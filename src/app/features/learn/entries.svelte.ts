@@ -7,17 +7,15 @@ import { scenarioHash } from '../../ui/routes/route';
 interface Localized<Value> {
   /** Null until the first response. */
   readonly value: Value | null;
-  /** An attachment that sends the request, and sends it again whenever the language changes. */
-  readonly load: () => void;
 }
 
-/** A response of the worker that follows the page's language. */
+/** A response of the worker that follows the page's language. Call this while a component initializes. */
 export function requestLocalized<Value>(
   session: Session,
   request: () => Promise<Value>,
 ): Localized<Value> {
   let value = $state.raw<Value | null>(null);
-  const load = (): void => {
+  $effect(() => {
     const language = pageLanguage.current;
     void untrack(() =>
       session.attempt(async () => {
@@ -27,9 +25,8 @@ export function requestLocalized<Value>(
         if (language === pageLanguage.current) value = response;
       }),
     );
-  };
+  });
   return {
-    load,
     get value() {
       return value;
     },

@@ -1,7 +1,6 @@
 import { untrack } from 'svelte';
 import type { OwnLessons } from '#worker/protocol/lessons';
 import type { RunContext } from '../../run/context';
-import { dependOn } from '../../ui/depend-on';
 import t from '#texts/my-lessons';
 
 /** The user's lessons on Learn, and what can be done to them there. */
@@ -9,13 +8,14 @@ export class OwnLessonList {
   entries = $state.raw<OwnLessons['entries']>([]);
   damaged = $state.raw<OwnLessons['damaged']>([]);
 
-  constructor(private readonly context: RunContext) {}
-
-  /** An attachment for the page that shows the list. The catalogue changes when a file brings lessons. */
-  readonly follow = (): void => {
-    dependOn(this.context.session.catalogue);
-    untrack(() => void this.refresh());
-  };
+  /** Create the list while a component initializes. */
+  constructor(private readonly context: RunContext) {
+    $effect(() => {
+      // The catalogue changes when a file brings lessons.
+      context.session.catalogue;
+      untrack(() => void this.refresh());
+    });
+  }
 
   private async refresh(): Promise<void> {
     const { session } = this.context;

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { dependOn } from '../../ui/depend-on';
   import t from '#texts/lesson-ending';
 
   /** The hint button, which gives first the nudge and then the solution. */
@@ -15,7 +14,8 @@
   }
   const { nudge, solution, position, onhint, children }: Props = $props();
   let shown = $derived.by((): 'nothing' | 'nudge' | 'solution' => {
-    dependOn(position);
+    // Each position starts without a hint.
+    position;
     return 'nothing';
   });
   const { text, label, next } = $derived(

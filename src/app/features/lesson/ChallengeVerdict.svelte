@@ -33,7 +33,7 @@
     if (verdict !== null) node.scrollIntoView({ block: 'nearest' });
   }
 
-  function requestVerdict(): void {
+  $effect(() => {
     const run = attempt;
     if (run === null) return;
     void untrack(() =>
@@ -41,11 +41,11 @@
         known = { run, verdict: (await session.request({ type: 'verdict' })).verdict };
       }),
     );
-  }
+  });
 </script>
 
 <ChallengeHint {nudge} {solution} {position} {onhint}>
-  <span role="status" data-testid="verdict" {@attach requestVerdict} {@attach reveal}>
+  <span role="status" data-testid="verdict" {@attach reveal}>
     {#if isRunning}
       <span aria-hidden="true">{t().settling}</span>
     {:else if hasMoves}

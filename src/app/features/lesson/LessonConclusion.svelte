@@ -22,16 +22,16 @@
     return conclusion?.related.flatMap((id) => scenarios.find((one) => one.id === id) ?? []) ?? [];
   });
 
-  function markChallenge(): () => void {
+  $effect(() => {
     commands.isInChallenge = part === 'challenge';
     return () => {
       commands.isInChallenge = false;
     };
-  }
+  });
 </script>
 
 {#if conclusion !== null}
-  <div data-testid="conclusion" {@attach markChallenge}>
+  <div data-testid="conclusion">
     <div role="status">
       <h2>
         {#if part === 'takeaway'}

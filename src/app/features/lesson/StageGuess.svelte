@@ -63,13 +63,13 @@
     else predictions.marked = [...marked, broker].sort((one, other) => one - other);
   }
 
-  function offer(): () => void {
+  $effect(() => {
     predictions.isOnStage = isOffered;
     return () => (predictions.isOnStage = false);
-  }
+  });
 </script>
 
-<g aria-hidden="true" {@attach offer}>
+<g aria-hidden="true">
   {#if scale !== null}
     <OffsetGuess
       {scale}

@@ -126,7 +126,7 @@ export class LessonEnding {
     return { label: t().nextButton, isPrimary: true, perform: this.showTakeaway };
   }
 
-  /** Attach this to the layout, so that replaying a lesson shows its narration again. */
+  /** The layout runs this in an effect, so that replaying a lesson shows its narration again. */
   readonly resetWhenLeft = (): void => {
     if (!this.atLastStep) this.wantsTakeaway = false;
     const { run } = this.context.session;

@@ -34,8 +34,8 @@
   const hasBeans = $derived(groups.some(({ isBeans }) => isBeans));
   const pinned = $derived(hasBeans ? session.pinnedMetrics : null);
 
-  /** Asks again with every frame that is shown; the answer to an earlier one comes too late. */
-  function follow(): void {
+  // Asks again with every frame that is shown; the answer to an earlier one comes too late.
+  $effect(() => {
     const { frame } = moment;
     const request = { type: 'metricChanges', frame: frame.index } as const;
     // What is on its way is no reason to ask again.
@@ -51,7 +51,7 @@
         fetched = { before: frames[0] ?? null, frame };
       });
     });
-  }
+  });
 
   function togglePin(name: string): void {
     const names = pinned ?? [];
@@ -69,7 +69,7 @@
   }
 </script>
 
-<div class="stack" data-testid="metrics" {@attach follow}>
+<div class="stack" data-testid="metrics">
   <label class="option">
     <span>{t().show}</span>
     <select

@@ -32,7 +32,7 @@
   const solved = $derived(ids.filter((id) => progress.hasSolvedChallenge(id)).length);
 </script>
 
-<h1 tabindex="-1" {@attach lessons.load}>{contentTitle('recap')}</h1>
+<h1 tabindex="-1">{contentTitle('recap')}</h1>
 <p class="inline loose">
   {#each COURSE_PARTS as { number, subject, recap } (number)}
     <a href={recap} aria-current={number === part.number ? 'page' : undefined}>

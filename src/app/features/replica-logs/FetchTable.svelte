@@ -57,10 +57,11 @@
   </small>
 {/snippet}
 
-<p class="fine" hidden={table !== undefined} {@attach response.follow}>{t().loading}</p>
-{#if table?.total === 0}
+{#if table === undefined}
+  <p class="fine">{t().loading}</p>
+{:else if table.total === 0}
   <p class="muted">{t().noFetches}</p>
-{:else if table !== undefined}
+{:else}
   {@const isLong = table.rows.at(-1)?.replicas.some(({ logEndOffset }) => logEndOffset > 999)}
   <WindowedTable
     label={t().fetchesTable}

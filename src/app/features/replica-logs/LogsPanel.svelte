@@ -2,7 +2,6 @@
   import { getRunContext } from '../../run/context';
   import { shownFrame } from '../../run/motion';
   import type { PanelProps } from '../../run/panel-props';
-  import { dependOn } from '../../ui/depend-on';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
   import FetchTable from './FetchTable.svelte';
   import t from '#texts/replica-logs';
@@ -18,7 +17,8 @@
   /** Dragging a fault or a slider passes through many runs, in which the user keeps their place. */
   const subject = $derived(`${run.tryIt?.key ?? run.draftOf ?? run.runId} ${session.partition}`);
   const position = $derived.by(() => {
-    dependOn(subject);
+    // Another run or partition does not keep the scroll position.
+    subject;
     return new TablePosition(shown === 'records' ? 'end' : 'playhead');
   });
 

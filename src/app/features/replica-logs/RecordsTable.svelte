@@ -19,8 +19,9 @@
   const table = $derived(response.current?.table);
 </script>
 
-<p class="fine" hidden={table !== undefined} {@attach response.follow}>{t().loading}</p>
-{#if table !== undefined}
+{#if table === undefined}
+  <p class="fine">{t().loading}</p>
+{:else}
   {@const { replicas, divergences } = table}
   {@const findings =
     divergences.length > 0 ? divergenceSentences(divergences) : surplusSentences(replicas)}

@@ -53,7 +53,7 @@
   const trouble = $derived(run.storage.trouble?.sentence);
 </script>
 
-<div class="flow" data-testid="stored-logs" {@attach response.follow}>
+<div class="flow" data-testid="stored-logs">
   <h2>{t().storage}</h2>
   {#if stored !== undefined}
     {@const text = storedText(stored)}

@@ -2,7 +2,6 @@
   /** A table of any length, of which only a window is in the document. */
   import { untrack, type Snippet } from 'svelte';
   import type { Landmark, TableWindow } from '#worker/protocol/index';
-  import { dependOn } from '../../ui/depend-on';
   import { keepFocus } from '../../ui/keep-focus';
   import { observeSize } from '../../ui/observe-size';
   import { gapsAround, middleRow, topFor } from './layout/scrolling';
@@ -41,15 +40,16 @@
 
   function keepInView(element: HTMLElement): void {
     const { followed } = position;
-    dependOn(scroller);
+    // Read outside `untrack`, so that the row also stays in view when a size changes.
+    const sizes = scroller;
     const row = typeof followed === 'string' ? table.landmarks[followed] : followed;
     untrack(() => {
       noteScrolling(element);
       if (row === undefined) position.followed = null;
       else if (row !== null && position.followed !== null) {
-        element.scrollTop = topFor(scroller, row);
+        element.scrollTop = topFor(sizes, row);
         top = element.scrollTop;
-        position.middleRow = middleRow(scroller, top);
+        position.middleRow = middleRow(sizes, top);
       }
     });
   }

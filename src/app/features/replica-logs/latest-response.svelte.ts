@@ -1,19 +1,17 @@
 import { untrack } from 'svelte';
-import type { Attachment } from 'svelte/attachments';
 import { getRunContext } from '../../run/context';
-import { dependOn } from '../../ui/depend-on';
 
 /** Fast playback reaches another frame with every paint, and nobody reads a table that often. In ms. */
 const PAUSE_WHILE_PLAYING_MS = 150;
 
 /**
- * The response to a request, which `follow` repeats when the run or its parameters change. One request is under way at a
+ * The response to a request, which is repeated when the run or its parameters change. One request is under way at a
  * time, and only the newest waits, so that playing and scrolling cannot fill the worker's queue.
  */
 export function latestResponse<Params, Response>(
   paramsOf: () => Params,
   send: (params: Params) => Promise<Response>,
-): { readonly current: Response | null; readonly follow: Attachment } {
+): { readonly current: Response | null } {
   const { session, player } = getRunContext();
   let current = $state.raw<Response | null>(null);
   let waiting: { params: Params } | null = null;
@@ -33,17 +31,17 @@ export function latestResponse<Params, Response>(
     isSending = false;
   }
 
-  const follow: Attachment = () => {
-    dependOn(session.run);
+  $effect(() => {
+    // The same parameters have another response in another run.
+    session.run;
     waiting = { params: paramsOf() };
     if (!isSending) void untrack(sendWaiting);
     return () => {
       waiting = null;
     };
-  };
+  });
 
   return {
-    follow,
     get current() {
       return current;
     },

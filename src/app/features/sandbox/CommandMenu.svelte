@@ -44,9 +44,9 @@
 
   // Its items are about what was on the stage when it opened.
   const opened = { runId: session.run?.runId, partition: session.partition };
-  function closeWhenOutdated(): void {
+  $effect(() => {
     if (session.run?.runId !== opened.runId || session.partition !== opened.partition) onclose();
-  }
+  });
 
   const MARGIN = 8;
   /** Room left under the items, in px, so that a note's arrival moves none of them. */
@@ -184,7 +184,6 @@
 
 <!-- A modal dialog gives the top layer and an inert page. Its keyboard handling is on the menus inside. -->
 <dialog
-  {@attach closeWhenOutdated}
   bind:this={layer}
   aria-label={title}
   oncancel={(event) => {

@@ -12,6 +12,9 @@
   const lesson = new ServedLesson(getRunContext(), shell);
   const { error, problems, newest } = $derived(lesson);
 
+  $effect(lesson.noteSteps);
+  $effect(lesson.showNewest);
+
   onMount(() => {
     const controller = new AbortController();
     void lesson.follow(controller.signal);
@@ -20,8 +23,6 @@
     };
   });
 </script>
-
-<svelte:document {@attach lesson.noteSteps} {@attach lesson.showNewest} />
 
 {#if error !== null || problems.length > 0}
   <div class="banner inline" class:bad={error !== null} role="alert" data-testid="lesson-file">

@@ -5,7 +5,6 @@ import type { RunInfo, ScenarioSummary, StepInfo } from '#worker/protocol/index'
 import type { RunContext } from '../../run/context';
 import { scenarioOf } from '../../run/scenario-of';
 import { RejectedRequest } from '../../run/simulator';
-import { dependOn } from '../../ui/depend-on';
 import type { ContentRoute } from '../../ui/routes/content-route';
 import { readRoute, scenarioHash, withDisplay } from '../../ui/routes/route';
 import { savedFiles, type SavedFile } from './poll-file';
@@ -65,13 +64,14 @@ export class ServedLesson {
     }
   }
 
-  /** Attach this to the page. It also replaces an old version that the user returns to, such as from a branch. */
+  /** Replaces an old version with the newest. Run this in an effect. */
   readonly showNewest = (): void => {
-    dependOn(this.isOutdated);
+    // The user can also return to an old version, such as from a branch.
+    this.isOutdated;
     if (this.newest !== null) void this.inTurn(() => this.replace());
   };
 
-  /** An attachment that remembers the steps of the version on screen. */
+  /** Remembers the steps of the version on screen. Run this in an effect. */
   readonly noteSteps = (): void => {
     const { run } = this.context.session;
     if (run === null || run.tryIt !== null || !isVersion(run)) return;

@@ -59,6 +59,17 @@
   /** Pages of the whole run while it is printed. */
   let printed = $state.raw<readonly Data[]>([]);
 
+  $effect(() => {
+    const range = wanted;
+    const now = shown;
+    const needsPartition = session.partition === null && run.partitions.length > 0;
+    untrack(() => {
+      if (needsPartition) session.openAnyPartition();
+      void pages.want(range);
+      onshown(now);
+    });
+  });
+
   function frameAt(along: number): number {
     return layout === null ? session.index : frameUnder(layout, along);
   }
@@ -95,16 +106,6 @@
   class:phone
   class:prints-run={printed.length > 0}
   data-testid="space-time"
-  {@attach () => {
-    const range = wanted;
-    const now = shown;
-    const needsPartition = session.partition === null && run.partitions.length > 0;
-    untrack(() => {
-      if (needsPartition) session.openAnyPartition();
-      void pages.want(range);
-      onshown(now);
-    });
-  }}
 >
   <p class="print-title">
     <bdi>{run.title}</bdi>, {run.modelTitle}. {#if shown !== null && printed.length === 0}{t().printedRange(

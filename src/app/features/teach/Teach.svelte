@@ -46,7 +46,7 @@
 
 <h1 tabindex="-1">{contentTitle('teach')}</h1>
 <p class="muted">{t().lead}</p>
-<ul class="cards" style:--card-width="220px" {@attach lessons.load} {@attach own.follow}>
+<ul class="cards" style:--card-width="220px">
   <SketchCard sketch="talk" title={t().talks} summary={t().talksSummary}>
     <a href="#/handout/talk-15">{t().handout}</a>
     <a class="button large primary" href="#/playlists">{t().talksAction}</a>

@@ -33,8 +33,10 @@
     return document.querySelector(part);
   }
 
-  /** Follows the part wherever it goes. */
-  function follow(part: string): () => void {
+  // Follows the part wherever it goes.
+  $effect(() => {
+    if (step === undefined) return undefined;
+    const { part } = step;
     const measure = (): void => {
       box = find(part)?.getBoundingClientRect() ?? null;
       size = { width: innerWidth, height: innerHeight };
@@ -50,7 +52,7 @@
       watch.disconnect();
       removeEventListener('scroll', measure, { capture: true });
     };
-  }
+  });
 
   const giveBack = rememberFocus();
 
@@ -69,9 +71,6 @@
 </script>
 
 {#if step !== undefined}
-  {#key step}
-    <span hidden {@attach () => follow(step.part)}></span>
-  {/key}
   {#if box !== null}
     <div
       class="ring"

@@ -26,6 +26,7 @@
   const { tryIt, isCompact, takesFocus = false, hidesResult = false }: Props = $props();
   const context = getRunContext();
   const controls = new TryControls(context);
+  $effect(controls.fillChart);
   const id = $props.id();
   const keep = shareUnchanged();
 
@@ -85,7 +86,6 @@
   aria-labelledby="{id}-question"
   data-testid="try-it"
   data-complete={chart?.isComplete}
-  {@attach controls.fillChart}
 >
   <h2 id="{id}-question">
     <span class="lead">{lessonEnding().tryIt}</span>

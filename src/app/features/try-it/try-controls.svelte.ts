@@ -43,7 +43,7 @@ export class TryControls {
     this.wanted = null;
   }
 
-  /** Attach this to what shows the chart. */
+  /** The component that shows the chart runs this in an effect. */
   readonly fillChart = (): (() => void) => {
     const left = new AbortController();
     if (this.key !== undefined) untrack(() => void this.fill(left.signal));

@@ -14,8 +14,8 @@
     found?.of === frame ? found.lines.filter(({ index }) => index !== frame.summary?.frame) : [],
   );
 
-  /** Asks again for every frame that is shown. */
-  function follow(): void {
+  // Asks again for every frame that is shown.
+  $effect(() => {
     const of = frame;
     const request = { type: 'sentences', from, to: of.index } as const;
     untrack(() => {
@@ -23,10 +23,10 @@
         found = { of, lines: decidingFrames((await session.request(request)).sentences) };
       });
     });
-  }
+  });
 </script>
 
-<div class="stack" {@attach follow}>
+<div class="stack">
   {#each lines as { index, sentence } (index)}
     <button
       type="button"

@@ -42,8 +42,8 @@
     return lastAnswer;
   });
 
-  /** A frame carries the reason for its event. The reason for a state must be asked for. */
-  function explainState(): void {
+  // A frame carries the reason for its event. The reason for a state must be asked for.
+  $effect(() => {
     if (caption.answer !== null || session.selection.kind !== 'frame') return;
     const of = frame;
     const at = of.cluster === undefined ? of.index : (of.group?.last ?? of.index);
@@ -53,10 +53,8 @@
         stateReason = { of, answer };
       });
     });
-  }
+  });
 </script>
-
-<svelte:document {@attach explainState} />
 
 {#if player.waitedMs !== null}
   <p data-testid="why-ahead">

@@ -8,7 +8,6 @@
   import MainDiagram from '../MainDiagram.svelte';
   import { startSimulator } from '../../run/worker-client';
   import LiveRegion from '../LiveRegion.svelte';
-  import { dependOn } from '../../ui/depend-on';
   import { actionOf, pressOf } from '../../ui/keys';
   import { pageLanguage } from '../../ui/language.svelte';
   import type { EmbedUrl } from '../../features/embed/url';
@@ -92,7 +91,10 @@
       (moment === null ? embedding.problems.length > 0 : isDiagramLoaded),
   );
   const failure = $derived(session.failure?.reason ?? null);
+  const asksQuestions = $derived(embedding.asksQuestions && !isProjected);
 
+  $effect(() => (asksQuestions ? prompts.showQuestions() : undefined));
+  $effect(() => (opensOnProblem ? opening.show() : undefined));
   $effect(() => {
     document.documentElement.dataset['theme'] = theme.current;
     document.documentElement.lang = pageLanguage.tag;
@@ -103,7 +105,9 @@
   });
   // This comes before the position is reported, so that the host hears of no frame outside the range.
   $effect(() => {
-    dependOn(session.position, player.playing);
+    // The playhead is checked whenever it moves or stops.
+    session.position;
+    player.playing;
     if (!embedding.opened) return;
     untrack(() => {
       scene.confine();
@@ -127,7 +131,8 @@
     if (scene.question !== null) untrack(prompts.pose);
   });
   $effect(() => {
-    dependOn(session.position);
+    // Any move can reach an end.
+    session.position;
     embedding.reportEnds();
   });
 
@@ -138,7 +143,10 @@
   );
   $effect(() => {
     // In a frame with room to spare, only the stage shows that something below it has changed.
-    dependOn(width, mainHeight, stageHeight, leastHeight);
+    width;
+    mainHeight;
+    stageHeight;
+    leastHeight;
     if (!given.resizes || isProjected || !isLaidOut || main === undefined) return;
     const height = neededHeight(main);
     wantedHeight = height;
@@ -208,8 +216,6 @@
   aria-label={t().embeddedScenario}
   data-idle={idle ? 'true' : undefined}
   data-testid="embed"
-  {@attach embedding.asksQuestions && !isProjected && prompts.showQuestions}
-  {@attach opensOnProblem && opening.show}
   bind:this={main}
   bind:clientWidth={width}
   bind:clientHeight={mainHeight}

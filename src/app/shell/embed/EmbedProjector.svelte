@@ -51,6 +51,8 @@
     return caption.isAhead ? common().endOfStepLabel : '';
   });
 
+  $effect(() => (hasCaption ? opening.showEachTime() : undefined));
+
   function resized({ width, height }: { readonly width: number; readonly height: number }): void {
     // A deck hides the slides that are not near the current one.
     if (width === 0 || height === 0) return;
@@ -74,7 +76,6 @@
   style:--u="{layout.unit}px"
   style:--slow-motion={player.pace === 'normal' ? undefined : 'hidden'}
   {@attach observeSize((size) => (screen = size))}
-  {@attach hasCaption && opening.showEachTime}
 >
   {#if !hasCaption}<h1 class="visually-hidden">{run.title}</h1>{/if}
   <section

@@ -100,33 +100,27 @@
     } else showText(withPersistentStorage(pasted.findings), pasted.choices);
   }
 
-  function run(): () => void {
+  // Runs the search for these settings, and stops it when they change.
+  $effect(() => {
     const current = search;
     return untrack(() => runOnly(current));
-  }
+  });
 
-  /** Saves the table once it has its results, and again when the searches that follow them have ended. */
-  function keep(): void {
+  // Saves the table once it has its results, and again when the searches that follow them have ended.
+  $effect(() => {
     const current = search;
     if (isFinished || hasAllResults)
       untrack(() => {
         keepTable(current);
       });
-  }
+  });
 
-  function remember(): void {
+  $effect(() => {
     visit.query = query;
-  }
+  });
 </script>
 
-<div
-  class="check stack"
-  tabindex="-1"
-  {@attach run}
-  {@attach keep}
-  {@attach remember}
-  {@attach keepFocus}
->
+<div class="check stack" tabindex="-1" {@attach keepFocus}>
   <header class="inline spread">
     <h1 tabindex="-1">{t().heading}</h1>
     <PasteSettings onread={showText} />

@@ -42,9 +42,9 @@
   if (drill === undefined)
     host.tell({ type: 'error', field: 'address', reason: urlReason('address') });
 
-  function reportHeight(): void {
+  $effect(() => {
     if (given.resizes && height > 0) host.tell({ type: 'height', height });
-  }
+  });
 
   function onanswer({ fault, brokers }: Diagnosis): void {
     host.tell({ type: 'answer', task, part: record.variant, answer: fault, brokers });
@@ -65,7 +65,6 @@
   data-testid="embed"
   data-idle={session.isBusy || savedWork.isBusy ? undefined : 'true'}
   bind:offsetHeight={height}
-  {@attach reportHeight}
 >
   <ProgressHost />
   {#if session.failure !== null}<p role="alert">{session.failure.reason}</p>{/if}

@@ -33,7 +33,7 @@
   const attempt = $derived(JSON.stringify(record.attempt));
   let screen = $state.raw<DrillScreen | null>(null);
 
-  function load(): void {
+  $effect(() => {
     const [wanted, language] = [attempt, pageLanguage.current];
     void untrack(() =>
       session.attempt(async () => {
@@ -46,7 +46,7 @@
         record.update({ wrongRequests: screen.wrongRequests });
       }),
     );
-  }
+  });
 
   function show(chosen: readonly MetricName[]): void {
     record.update({ metrics: chosen });
@@ -57,7 +57,7 @@
   }
 </script>
 
-<div class="stack" {@attach load}>
+<div class="stack">
   <button type="button" class="skip-link" onclick={() => answer?.focus()}>
     {t().skipToAnswer}
   </button>

@@ -8,7 +8,6 @@
   import { RunTimeline, Stage } from '#app/drawing/index';
   import { createRunContext, getRunContext, setRunContext } from '#app/run/context';
   import { getUiContext } from '#app/ui/context';
-  import { dependOn } from '#app/ui/depend-on';
   import { pageLanguage } from '#app/ui/language.svelte.ts';
   import t from '#texts/drill-reveal';
 
@@ -43,18 +42,21 @@
   );
   const elapsedMs = $derived((moment?.frame.view.nowMs ?? 0) - (overview?.startMs ?? 0));
 
-  function open(): void {
-    dependOn(pageLanguage.current);
-    void untrack(async () => {
-      player.stop();
-      if ((await session.open(request)) && !reducedMotion.current) player.playOn();
-    });
+  async function open(): Promise<void> {
+    player.stop();
+    if ((await session.open(request)) && !reducedMotion.current) player.playOn();
   }
 
-  function fit(): void {
+  $effect(() => {
+    // The run is opened again in each language.
+    pageLanguage.current;
+    void untrack(open);
+  });
+
+  $effect(() => {
     const room = { width, height, phone };
     if (width > 0) void untrack(() => session.fit((brokers) => stageColumns({ ...room, brokers })));
-  }
+  });
 
   function show(timeMs: Ms): void {
     void session.attempt(async () => {
@@ -69,13 +71,7 @@
   });
 </script>
 
-<section
-  aria-label={t().replay}
-  data-testid="replay"
-  class:sideways={sideways.current}
-  {@attach open}
-  {@attach fit}
->
+<section aria-label={t().replay} data-testid="replay" class:sideways={sideways.current}>
   {#if session.failure !== null}
     <p class="inline" role="alert">
       {session.failure.reason}

@@ -37,7 +37,7 @@
   });
 </script>
 
-<div class="reveal stack loose" {@attach judged.load}>
+<div class="reveal stack loose">
   <div class="stack loose">
     {#if judged.value === null}
       <p role="status">{t().judging}</p>

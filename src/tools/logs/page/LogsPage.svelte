@@ -14,13 +14,11 @@
   const position = $derived(incident?.partitions.ids.length === 1 ? 0 : (router.content?.at ?? -1));
   const opened = $derived(incident?.partitions.at([position])[0]);
 
-  function follow(): void {
+  $effect(() => {
     const wanted = id;
     untrack(() => void logs.follow(wanted));
-  }
+  });
 </script>
-
-<svelte:body {@attach follow} />
 
 {#if incident === null || incident.partitions.ids.length === 0}
   <SitePage page="logs"><StartScreen {incident} /></SitePage>

@@ -50,11 +50,11 @@
   /** A click or Escape hides a tooltip, which would cover the picture, until the pointer or the focus moves on. */
   let isQuiet = $state(false);
 
-  function reportHidden(): void {
+  $effect(() => {
     controls.hidden = places.flatMap(({ key, isFree }) =>
       isFree || lines?.get(key)?.length === 0 ? [] : key,
     );
-  }
+  });
   onDestroy(() => {
     controls.hidden = [];
     controls.opened = null;
@@ -148,7 +148,6 @@
   class="controls"
   class:quiet={isQuiet}
   data-testid="controls"
-  {@attach reportHidden}
   style:--side="{side * scale}px"
   style:--gap="{CONTROL.gap * scale}px"
   style:--finger="{BUTTON.finger}px"

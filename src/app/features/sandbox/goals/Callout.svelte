@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { placePopup } from '../layout/placement';
   import t from '#texts/goals';
 
@@ -28,7 +29,7 @@
     });
   });
 
-  function follow(): () => void {
+  onMount(() => {
     let paint = requestAnimationFrame(function measure() {
       const element = find();
       const name = element?.closest('[aria-label]')?.getAttribute('aria-label') ?? '';
@@ -38,10 +39,10 @@
     return () => {
       cancelAnimationFrame(paint);
     };
-  }
+  });
 </script>
 
-<div role="status" {@attach follow}>
+<div role="status">
   {#if part !== null && place !== null}
     <div
       class="ring"

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { getRunContext } from '../../../run/context';
-  import { dependOn } from '../../../ui/depend-on';
   import { readSaved, writeSaved } from '../../../ui/local-storage';
   import { joinWords } from '../../../ui/saved-work/parse';
   import t from '#texts/goals';
@@ -31,8 +30,11 @@
     return [...document.querySelectorAll(TIPS[tip])].find(isUncovered) ?? null;
   }
 
-  function showAfterDelay(): () => void {
-    dependOn(session.generation, session.index);
+  $effect(() => {
+    if (!isAtRest) return undefined;
+    // The delay starts again at each frame of each run.
+    session.generation;
+    session.index;
     const timer = setTimeout(() => {
       const unseen = (Object.keys(TIPS) as Tip[]).filter((tip) => !seen?.split(' ').includes(tip));
       shown = unseen.find((tip) => find(tip) !== null) ?? null;
@@ -44,10 +46,10 @@
       clearTimeout(timer);
       shown = null;
     };
-  }
+  });
 </script>
 
-<svelte:document onpointerup={() => (shown = null)} {@attach isAtRest && showAfterDelay} />
+<svelte:document onpointerup={() => (shown = null)} />
 
 {#if shown !== null}
   {@const tip = shown}

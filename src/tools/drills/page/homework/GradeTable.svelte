@@ -48,7 +48,7 @@
   }
 </script>
 
-<section class="stack" {@attach lessons.load}>
+<section class="stack">
   <div class="inline spread">
     <h2>{heading}</h2>
     <div class="inline">

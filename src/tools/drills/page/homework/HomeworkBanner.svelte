@@ -36,24 +36,26 @@
     return isTooLong ? t().tooManyMoves : t().challengeCounts;
   });
 
-  function beginAttempt(): void {
+  // Notes who has begun a new attempt.
+  $effect(() => {
     const { newAttemptId } = exercise;
     if (newAttemptId === null) return;
     untrack(() => {
       for (const student of present) student.beginAttempt(id, newAttemptId);
       exercise.newAttemptId = null;
     });
-  }
+  });
 
-  function countHints(): () => void {
+  $effect(() => {
     exercise.onhint = () => {
       for (const student of students)
         student.updateChallenge(id, ({ hints }) => ({ hints: hints + 1 }));
     };
     return () => (exercise.onhint = null);
-  }
+  });
 
-  function saveAttempt(): void {
+  // Saves the attempt's moves whenever the run changes.
+  $effect(() => {
     const [lessonId, owners] = [id, makerCodes.split(' ').map((code) => new Student(code))];
     isTooLong = false;
     if (makerCodes === '' || !run?.conclusion) return;
@@ -78,16 +80,10 @@
       await savedWork.settled();
       exercise.unstoredSolutions -= solutions;
     });
-  }
+  });
 </script>
 
-<aside
-  aria-label={contentTitle('homework')}
-  data-testid="homework-banner"
-  {@attach countHints}
-  {@attach beginAttempt}
-  {@attach saveAttempt}
->
+<aside aria-label={contentTitle('homework')} data-testid="homework-banner">
   <span role="status">{status}</span>
   <a href="#/homework/{students[0]?.code}">{t().back}</a>
 </aside>

@@ -46,13 +46,13 @@
     edit({ [kind]: chosen[kind].includes(id) ? others : [...others, id] });
   }
 
-  function writeCode(): () => void {
+  $effect(() => {
     let isCurrent = true;
     void codeOf({ title: chosen.title.trim(), tasks }).then((written) => {
       if (isCurrent) code = written;
     });
     return () => (isCurrent = false);
-  }
+  });
 </script>
 
 <TextPage title={t().setHeading}>
@@ -70,7 +70,7 @@
     label={t().classLink}
     hash={tasks.length === 0 || lessons.value === null ? null : `#/homework/${code}`}
   />
-  <div class="cards" {@attach lessons.load} {@attach writeCode}>
+  <div class="cards">
     {#each groups as { kind, legend, all } (kind)}
       <fieldset class="card">
         <legend><b>{legend}</b></legend>

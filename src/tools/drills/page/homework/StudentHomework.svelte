@@ -33,15 +33,13 @@
   const task = $derived(homework.tasks[(number ?? 0) - 1]);
   const drill = $derived(task?.kind === 'drill' ? drillById(task.id) : undefined);
 
-  function assignChallenges(): void {
+  $effect(() => {
     if (name === '') return;
     untrack(() => {
       for (const { kind, id } of homework.tasks) if (kind === 'challenge') assign(id, code);
     });
-  }
+  });
 </script>
-
-<svelte:window {@attach assignChallenges} />
 
 {#if savedWork.isFailing}<p class="callout" role="alert">{t().unsaved}</p>{/if}
 

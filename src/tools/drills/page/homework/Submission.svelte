@@ -36,8 +36,6 @@
   const open = $derived(replayable.find((task) => task === tasks[(number ?? 0) - 1]));
 </script>
 
-<svelte:body {@attach submission.load} />
-
 {#if open !== undefined}
   {@const { work } = open}
   {@const drill = drillById(work.id)}

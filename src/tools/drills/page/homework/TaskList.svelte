@@ -27,7 +27,7 @@
   }
 </script>
 
-<ol class="stack" {@attach submission.load}>
+<ol class="stack">
   {#each submission.value?.tasks ?? [] as task, at (at)}
     {@const { kind, id } = task.work}
     <li class="card">

@@ -48,6 +48,12 @@
     status = { kind: 'idle' };
   }
 
+  $effect(() => {
+    // A search and its result belong to one partition.
+    partition;
+    return cancel;
+  });
+
   async function open(run: ReproducedRun, goal: Goal): Promise<void> {
     // The notice outlives this component and its props.
     const isPartial = isRecreated;
@@ -61,39 +67,37 @@
   }
 </script>
 
-{#key partition}
-  <div class="inline" data-testid="reproduce" {@attach () => cancel}>
-    {#if status.kind === 'searching'}
-      <label class="inline">{t().searching} <progress value={status.share}></progress></label>
-    {/if}
-    <!-- One button for both, so that it keeps the focus. -->
-    <button
-      type="button"
-      title={status.kind === 'searching' ? undefined : t().reproduceHint}
-      onclick={({ detail }) => {
-        if (status.kind !== 'searching') void start();
-        // The second click of a double click must not cancel.
-        else if (detail < 2) cancel();
-      }}
-    >
-      {status.kind === 'searching' ? t().cancelButton : t().reproduceButton}
-    </button>
-    {#if status.kind === 'failed'}
-      <div class="callout"><LoadFailure /></div>
-    {:else if status.kind === 'notFound'}
-      {@const { goal, obstacle, run } = status}
-      <p class="callout inline" role="alert">
-        {obstacleText(obstacle, goal)}
-        {#if obstacle.kind === 'noHistory'}{t().noHistoryAdvice}{/if}
-        {#if run !== null}
-          <button type="button" onclick={() => void open(run, goal)}>
-            {t().partialButton(run.matches.length)}
-          </button>
-        {/if}
-      </p>
-    {/if}
-  </div>
-{/key}
+<div class="inline" data-testid="reproduce">
+  {#if status.kind === 'searching'}
+    <label class="inline">{t().searching} <progress value={status.share}></progress></label>
+  {/if}
+  <!-- One button for both, so that it keeps the focus. -->
+  <button
+    type="button"
+    title={status.kind === 'searching' ? undefined : t().reproduceHint}
+    onclick={({ detail }) => {
+      if (status.kind !== 'searching') void start();
+      // The second click of a double click must not cancel.
+      else if (detail < 2) cancel();
+    }}
+  >
+    {status.kind === 'searching' ? t().cancelButton : t().reproduceButton}
+  </button>
+  {#if status.kind === 'failed'}
+    <div class="callout"><LoadFailure /></div>
+  {:else if status.kind === 'notFound'}
+    {@const { goal, obstacle, run } = status}
+    <p class="callout inline" role="alert">
+      {obstacleText(obstacle, goal)}
+      {#if obstacle.kind === 'noHistory'}{t().noHistoryAdvice}{/if}
+      {#if run !== null}
+        <button type="button" onclick={() => void open(run, goal)}>
+          {t().partialButton(run.matches.length)}
+        </button>
+      {/if}
+    </p>
+  {/if}
+</div>
 
 <style>
   progress {
