@@ -23,6 +23,7 @@ export class Controls {
   /** The settings of the next hand-made request. */
   nextRequest: NextRequest = $derived.by(() => {
     // The settings are reset when another scenario, or another model's sandbox, opens.
+    // eslint-disable-next-line no-unused-expressions
     this.scenarioOrModel;
     return { acks: 'all', epochsBehind: 0 };
   });
@@ -34,6 +35,7 @@ export class Controls {
       CONTROL_KINDS,
   );
 
+  // eslint-disable-next-line no-unused-private-class-members -- `nextRequest` reads it.
   private readonly scenarioOrModel: string | undefined = $derived.by(() => {
     const { scenarioId, modelId } = this.session.run ?? {};
     return scenarioId ?? modelId;

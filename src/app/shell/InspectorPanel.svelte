@@ -21,6 +21,7 @@
 
   function scrollToChosen(content: HTMLElement): void {
     // Choosing another panel scrolls again.
+    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     inspector.panel;
     const part =
       content.querySelector<HTMLElement>('.folded[open]') ??

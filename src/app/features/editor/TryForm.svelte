@@ -43,6 +43,7 @@
 
   $effect(() => {
     // Other runs have other measures.
+    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     runs;
     const search = new AbortController();
     measures = MEASURE_NAMES;

@@ -49,6 +49,7 @@
 
   $effect(() => {
     // The run is opened again in each language.
+    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     pageLanguage.current;
     void untrack(open);
   });

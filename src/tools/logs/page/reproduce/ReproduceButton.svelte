@@ -50,6 +50,7 @@
 
   $effect(() => {
     // A search and its result belong to one partition.
+    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     partition;
     return cancel;
   });
