@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { exampleIn, inGuides } from '#testing/guides';
+import { START } from './start-command';
 import { expect, test } from './simulator-page';
 
 /** `ID` stands for something of the reader's. */
@@ -32,33 +33,23 @@ test('every embed that the guides show opens without a problem @rest', async ({ 
   }
 });
 
-for (const [command, args] of Object.entries({
-  'npm start -- failover.md': [
-    'node_modules/vite/bin/vite.js',
-    'preview',
-    '--config=vite/start.config.ts',
-    '--host=127.0.0.1',
-  ],
-  'isrscope serve failover.md': ['scripts/cli.mjs', 'serve', '--port=0'],
-})) {
-  test(`${command} shows the guide’s lesson @rest`, async ({ page }, info) => {
-    expect(inGuides(new RegExp(command, 'g'))).toHaveLength(1);
-    const path = info.outputPath('failover.md');
-    writeFileSync(path, exampleIn('write-a-lesson', /````markdown\n(.*?)````/s));
-    const env = { ...process.env, PORT: '0' };
-    const server = spawn(process.execPath, [...args, path], { env });
-    let output = '';
-    server.stdout.on('data', (data: Buffer) => (output += data.toString()));
-    try {
-      await expect.poll(() => output).toMatch(/http:\S+\s/);
-      await page.goto(/http:\S+/.exec(output)?.[0] ?? '');
-      await expect(page.getByTestId('stage')).toBeVisible();
-      await expect(page.locator('body')).toContainText('One write');
-      await expect(page.getByTestId('lesson-file')).toBeHidden();
-    } finally {
-      // The page would log its failed requests.
-      await page.close();
-      server.kill();
-    }
-  });
-}
+test('npm start -- failover.md shows the guide’s lesson @rest', async ({ page }, info) => {
+  expect(inGuides(/npm start -- failover\.md/g)).toHaveLength(1);
+  const path = info.outputPath('failover.md');
+  writeFileSync(path, exampleIn('write-a-lesson', /````markdown\n(.*?)````/s));
+  const env = { ...process.env, PORT: '0' };
+  const server = spawn(process.execPath, [...START, path], { env });
+  let output = '';
+  server.stdout.on('data', (data: Buffer) => (output += data.toString()));
+  try {
+    await expect.poll(() => output).toMatch(/http:\S+\s/);
+    await page.goto(/http:\S+/.exec(output)?.[0] ?? '');
+    await expect(page.getByTestId('stage')).toBeVisible();
+    await expect(page.locator('body')).toContainText('One write');
+    await expect(page.getByTestId('lesson-file')).toBeHidden();
+  } finally {
+    // The page would log its failed requests.
+    await page.close();
+    server.kill();
+  }
+});

@@ -47,6 +47,8 @@ test('two clicks crash the leader of a live cluster, and the failover survives a
   const shown = await simulator.frame();
   await page.reload();
   await simulator.idle();
+  // A frame is stored before it is shown, but the playhead only afterwards.
+  await simulator.press('End');
   expect(await simulator.frame()).toBeGreaterThanOrEqual(shown);
 
   await simulator.press('Home');

@@ -5,15 +5,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { IS_FULL } from '#testing/sweep';
 import { WAIT_MS } from '#testing/time-limits';
-
-const START = [
-  'node_modules/vite/bin/vite.js',
-  'preview',
-  '--config',
-  'vite/start.config.ts',
-  '--host',
-  '127.0.0.1',
-];
+import { START } from './start-command';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'It tests the server.');
 

@@ -1,7 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { RELEASE_0_6 } from '#compatibility/release-0-6';
 import { cli, withRecorder } from '#cli/testing/terminal';
 import { singleFilePath } from '#input/single-file-path';
@@ -60,4 +61,20 @@ test.each(commands)('isrscope %s is accepted', async (line) => {
   const { code, stderr } = await cli(args, '', installation);
   // The examples of these two show a negative verdict.
   expect(code, stderr).toBe(/^(check|what-if) /.test(line) ? 1 : 0);
+});
+
+test('isrscope serve failover.md serves the page', async () => {
+  expect(inGuides(/isrscope serve failover\.md/g)).toHaveLength(1);
+  const listen = vi.spyOn(Server.prototype, 'listen');
+  onTestFinished(() => {
+    for (const server of listen.mock.contexts as Server[]) server.close();
+    listen.mockRestore();
+  });
+  writeFileSync(join(folder, 'index.html'), 'The page');
+  const { code, stdout } = await cli(['serve', join(folder, 'failover.md'), '--port', '0'], '', {
+    pageFolder: () => Promise.resolve(folder),
+  });
+  expect(code).toBe(0);
+  const [url = ''] = /http:\S+\?watch\S*/.exec(stdout) ?? [];
+  expect(await (await fetch(url)).text()).toBe('The page');
 });
