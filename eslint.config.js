@@ -44,6 +44,8 @@ export default defineConfig(
     rules: {
       // The type checker finds undefined names.
       'no-undef': 'off',
+      // An effect subscribes to a value by reading it.
+      '@typescript-eslint/no-unused-expressions': 'off',
       // Maps and URLs here are replaced, never changed: $state.raw holds them.
       'svelte/prefer-svelte-reactivity': 'off',
     },

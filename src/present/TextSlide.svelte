@@ -37,7 +37,6 @@
 
   function fit(element: HTMLElement): () => void {
     // Another slide may need another font size.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     slide;
     return shrinkToFit(element);
   }

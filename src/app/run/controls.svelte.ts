@@ -23,7 +23,6 @@ export class Controls {
   /** The settings of the next hand-made request. */
   nextRequest: NextRequest = $derived.by(() => {
     // The settings are reset when another scenario, or another model's sandbox, opens.
-    // eslint-disable-next-line no-unused-expressions
     this.scenarioOrModel;
     return { acks: 'all', epochsBehind: 0 };
   });

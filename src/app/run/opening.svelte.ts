@@ -57,7 +57,6 @@ export class Opening {
   private follow({ returns }: { returns: boolean }): () => void {
     const { visit, isAtFirstFrame, isRewinding } = this;
     // Redraw when the moment changes, because frames are fetched again when the stage changes its size.
-    // eslint-disable-next-line no-unused-expressions
     if (isAtFirstFrame) this.session.moment;
     untrack(() => {
       this.isEnabled = true;

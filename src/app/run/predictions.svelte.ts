@@ -43,7 +43,6 @@ export class Predictions {
   /** The brokers that are marked on the stage, for a guess that is not complete yet. */
   marked: readonly BrokerId[] = $derived.by(() => {
     // Each question starts without marks.
-    // eslint-disable-next-line no-unused-expressions
     this.question;
     return [];
   });

@@ -154,7 +154,6 @@
     const { run, index, moment } = session;
     const counts = !player.dragging && !savedWork.isLoading;
     // A goal is met only when playback has arrived at its frame.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     session.restsAt;
     untrack(() => {
       if (moment !== null && router.content === null) {
@@ -166,7 +165,6 @@
   });
   $effect(() => {
     // Another URL can be another history entry.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     router.hash;
     markHistoryEntry(presentation.active && router.content === null);
   });

@@ -21,7 +21,6 @@
 
   function scrollToChosen(content: HTMLElement): void {
     // Choosing another panel scrolls again.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     inspector.panel;
     const part =
       content.querySelector<HTMLElement>('.folded[open]') ??

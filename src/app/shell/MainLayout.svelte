@@ -190,13 +190,11 @@
 
   function scrollToTop(node: HTMLElement): void {
     // Each of these brings a new text, which is read from its top.
-    /* eslint-disable @typescript-eslint/no-unused-expressions */
     prompts.current;
     prompts.judged;
     ending.isSolved;
     awaitedLabel;
     hasSidePanel;
-    /* eslint-enable @typescript-eslint/no-unused-expressions */
     node.scrollTop = 0;
   }
 

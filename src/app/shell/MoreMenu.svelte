@@ -48,7 +48,6 @@
   });
   let isOpen = $derived.by(() => {
     // The menu closes when the situation changes.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     situation;
     return false;
   });

@@ -1,6 +1,7 @@
 // A page cannot take screenshots of itself, so each frame is serialized into an SVG foreignObject with its styles and
 // fonts. The SVG must be a data: URL, because Chromium taints the canvas for a blob: URL.
 
+import { escapeUTF8 } from 'entities/escape';
 import { flushSync, mount, unmount } from 'svelte';
 import { stylesheetText } from '#app/ui/stylesheet';
 import { writableAsXml } from '#app/ui/xml';
@@ -96,7 +97,7 @@ export class FrameRenderer {
     const { theme } = this.options;
     // No viewBox: Safari does not apply its scale to positioned elements in a foreignObject. The canvas scales instead.
     const { width, height } = imageSize(layoutSize(this.options));
-    const style = (await stylesheetText()).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+    const style = escapeUTF8(await stylesheetText());
     return `data:image/svg+xml,${encodeURIComponent(
       `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" ` +
         `data-theme="${theme}">` +

@@ -25,7 +25,6 @@
   $effect(() => {
     const { query } = shown;
     // New frames come with another language, and so do the words of the debrief.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     session.generation;
     let isOpen = true;
     void untrack(async () => {

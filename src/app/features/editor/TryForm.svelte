@@ -43,7 +43,6 @@
 
   $effect(() => {
     // Other runs have other measures.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     runs;
     const search = new AbortController();
     measures = MEASURE_NAMES;

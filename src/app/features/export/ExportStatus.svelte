@@ -12,7 +12,6 @@
   /** What the user wants to do, while the question is on screen. */
   let asked = $derived.by<(() => void) | null>(() => {
     // The question lasts for one phase.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     kind;
     return null;
   });

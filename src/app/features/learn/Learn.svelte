@@ -105,10 +105,8 @@
   // Goes to the part that a link has named.
   $effect(() => {
     // The part may appear only once the lists have arrived.
-    /* eslint-disable @typescript-eslint/no-unused-expressions */
     isLoading;
     catalogue;
-    /* eslint-enable @typescript-eslint/no-unused-expressions */
     const target = part === null ? null : document.getElementById(part);
     if (target === null) return;
     target.focus();

@@ -12,7 +12,6 @@ export class OwnLessonList {
   constructor(private readonly context: RunContext) {
     $effect(() => {
       // The catalogue changes when a file brings lessons.
-      // eslint-disable-next-line no-unused-expressions
       context.session.catalogue;
       untrack(() => void this.refresh());
     });

@@ -15,7 +15,6 @@
   const { nudge, solution, position, onhint, children }: Props = $props();
   let shown = $derived.by((): 'nothing' | 'nudge' | 'solution' => {
     // Each position starts without a hint.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     position;
     return 'nothing';
   });

@@ -18,7 +18,6 @@
   const subject = $derived(`${run.tryIt?.key ?? run.draftOf ?? run.runId} ${session.partition}`);
   const position = $derived.by(() => {
     // Another run or partition does not keep the scroll position.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     subject;
     return new TablePosition(shown === 'records' ? 'end' : 'playhead');
   });

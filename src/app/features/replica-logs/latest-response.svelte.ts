@@ -33,7 +33,6 @@ export function latestResponse<Params, Response>(
 
   $effect(() => {
     // The same parameters have another response in another run.
-    // eslint-disable-next-line no-unused-expressions
     session.run;
     waiting = { params: paramsOf() };
     if (!isSending) void untrack(sendWaiting);

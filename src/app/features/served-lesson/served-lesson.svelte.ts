@@ -67,7 +67,6 @@ export class ServedLesson {
   /** Replaces an old version with the newest. Run this in an effect. */
   readonly showNewest = (): void => {
     // The user can also return to an old version, such as from a branch.
-    // eslint-disable-next-line no-unused-expressions
     this.isOutdated;
     if (this.newest !== null) void this.inTurn(() => this.replace());
   };

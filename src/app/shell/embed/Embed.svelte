@@ -106,10 +106,8 @@
   // This comes before the position is reported, so that the host hears of no frame outside the range.
   $effect(() => {
     // The playhead is checked whenever it moves or stops.
-    /* eslint-disable @typescript-eslint/no-unused-expressions */
     session.position;
     player.playing;
-    /* eslint-enable @typescript-eslint/no-unused-expressions */
     if (!embedding.opened) return;
     untrack(() => {
       scene.confine();
@@ -134,7 +132,6 @@
   });
   $effect(() => {
     // Any move can reach an end.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     session.position;
     embedding.reportEnds();
   });
@@ -146,12 +143,10 @@
   );
   $effect(() => {
     // In a frame with room to spare, only the stage shows that something below it has changed.
-    /* eslint-disable @typescript-eslint/no-unused-expressions */
     width;
     mainHeight;
     stageHeight;
     leastHeight;
-    /* eslint-enable @typescript-eslint/no-unused-expressions */
     if (!given.resizes || isProjected || !isLaidOut || main === undefined) return;
     const height = neededHeight(main);
     wantedHeight = height;

@@ -49,7 +49,6 @@
 
   $effect(() => {
     // The run is opened again in each language.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     pageLanguage.current;
     void untrack(open);
   });

@@ -33,10 +33,8 @@
   $effect(() => {
     if (!isAtRest) return undefined;
     // The delay starts again at each frame of each run.
-    /* eslint-disable @typescript-eslint/no-unused-expressions */
     session.generation;
     session.index;
-    /* eslint-enable @typescript-eslint/no-unused-expressions */
     const timer = setTimeout(() => {
       const unseen = (Object.keys(TIPS) as Tip[]).filter((tip) => !seen?.split(' ').includes(tip));
       shown = unseen.find((tip) => find(tip) !== null) ?? null;

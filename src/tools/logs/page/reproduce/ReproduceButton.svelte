@@ -50,7 +50,6 @@
 
   $effect(() => {
     // A search and its result belong to one partition.
-    // eslint-disable-next-line @typescript-eslint/no-unused-expressions
     partition;
     return cancel;
   });
