@@ -3,6 +3,9 @@
  * encoded again. Files are binary strings, as `atob` returns them.
  */
 
+import { crc32 } from '@exodus/bytes/crc.js';
+import { latin1fromString } from '@exodus/bytes/single-byte.js';
+
 export const WITHOUT_METADATA = { jpeg, png, webp, gif, 'svg+xml': svg } as const;
 
 export type PictureType = keyof typeof WITHOUT_METADATA;
@@ -47,7 +50,8 @@ function png(file: string): string {
     const exif = name === 'eXIf' ? orientationOf(file.slice(at + 8, end - 4)) : null;
     if (PNG_CHUNKS.test(name)) kept += file.slice(at, end);
     else if (exif !== null)
-      kept += bytesOf(exif.length, 4) + name + exif + bytesOf(crc32(name + exif), 4);
+      kept +=
+        bytesOf(exif.length, 4) + name + exif + bytesOf(crc32(latin1fromString(name + exif)), 4);
     at = end;
   }
   return kept;
@@ -138,13 +142,4 @@ function numberAt(file: string, at: number, size: number, order: ByteOrder = 'bi
 function bytesOf(value: number, size: number, order: ByteOrder = 'big'): string {
   const bytes = Array.from({ length: size }, (_, index) => (value >>> (8 * index)) & 0xff);
   return String.fromCharCode(...(order === 'big' ? bytes.toReversed() : bytes));
-}
-
-function crc32(data: string): number {
-  let crc = ~0;
-  for (const byte of data) {
-    crc ^= byte.charCodeAt(0);
-    for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  }
-  return ~crc;
 }

@@ -38,8 +38,6 @@ describe('a run opens like the clean file', () => {
     ['UTF-8 with a BOM', Buffer.from(`\ufeff${EXPORTED_RUN}`)],
     ['UTF-16LE with a BOM', utf16(`\ufeff${EXPORTED_RUN}`)],
     ['UTF-16BE with a BOM', utf16(`\ufeff${EXPORTED_RUN}`).swap16()],
-    ['UTF-16LE', utf16(EXPORTED_RUN)],
-    ['UTF-16BE', utf16(EXPORTED_RUN).swap16()],
     ['Windows-1252', Buffer.from(EXPORTED_RUN.replace('€', '\x80'), 'latin1')],
   ])('in %s', async (_encoding, bytes) => {
     expect(await read(bytes)).toEqual(CLEAN);
@@ -225,7 +223,8 @@ describe('an error gives the position and the cause', () => {
     ['it is empty', ' \n'],
     ['it is not an isrscope file', '{"name":"isrscope"}'],
     ['it is not a text file', Uint8Array.of(0x1f, 0x8b, 8, 0)],
-    ['encoded as UTF-32', Uint8Array.of(0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0)],
+    ['save the text as UTF-8', Uint8Array.of(0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0)],
+    ['save the text as UTF-8', utf16(EXPORTED_RUN)],
     [
       '(line 2, column 2): this text is not in UTF-8',
       Buffer.from('{\n"\xb8\xb1\xb1\xbe"}', 'latin1'),
