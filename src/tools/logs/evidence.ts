@@ -486,6 +486,8 @@ export type SkipReason =
   | 'unsupportedArchive'
   /** A zip or tar file in a bundle, or a gzip file in a gzip file. */
   | 'nestedArchive'
+  /** A zip file from a pipe or a gzip file that is larger than `LIMITS.heldBundleBytes`. */
+  | 'largeZipStream'
   /** A member of a zip file that needs a password. */
   | 'encrypted'
   /** A member of a zip file that is neither stored nor deflated, or a sparse member of a tar file. */

@@ -1,5 +1,8 @@
 const MB = 1_000_000;
 
+/** How much text is scanned at a time. It is small enough for the garbage collector to free each string cheaply. */
+export const CHUNK_SIZE = 1 << 16;
+
 /** What keeps time and memory bounded for any input. */
 export const LIMITS = {
   /** Characters of a line. A longer one may be skipped, unless it is the JSON of kcat or kafka-log-dirs. */
@@ -16,8 +19,8 @@ export const LIMITS = {
   /** Entries of a zip or tar file, including its directories and links. */
   bundleEntries: 20_000,
   /**
-   * Bytes of a bundle's members that wait to be read in the order of their names. Beyond that, the order can change
-   * which of two undated settings counts.
+   * Bytes of a tar file's members that wait to be read in the order of their names. Beyond that, the order can change
+   * which of two undated settings counts. It is also the largest zip file that is read from a pipe or a gzip file.
    */
   heldBundleBytes: 64 * MB,
   /** Lines that say something about a partition. */

@@ -57,6 +57,14 @@ test.each([
   }
 });
 
+test('reads a gzip member that begins with a chunk, or after padding', async () => {
+  const [first, second] = [gzipSync(TEXT.slice(0, 5000), { level: 0 }), gzipSync(TEXT.slice(5000))];
+  for (const padding of [0, 10]) {
+    const bytes = Buffer.concat([first, Buffer.alloc(padding), second]);
+    expect(await read(bytes, first.length)).toMatchObject({ states: STATES, reasons: [] });
+  }
+});
+
 test('keeps a character whole that two chunks share', async () => {
   const { evidence } = await read(Buffer.from(`${'filler\n'.repeat(1000)}${TEXT}`), 1);
   expect(evidence.partitions[0]?.states[0]?.lines[0]?.text).toContain('好 é 😀');

@@ -1,6 +1,4 @@
-import { CHUNK_SIZE } from './bytes/decode';
-import { fileSink } from './bytes/file-sink';
-import type { ByteSink } from './bytes/sink';
+import type { Destination } from './bytes/read-input';
 import {
   evidenceOf,
   FAMILY_OF_FORM,
@@ -14,6 +12,7 @@ import {
 import { capsMinIsr, judgedVersion } from './store/version';
 import { groupBy } from '#core/group-by';
 import { partitionName } from './explain/partition';
+import { CHUNK_SIZE } from './limits';
 import { allowancesOf, withinAllowance } from './states/allowance';
 import { doubtsOf } from './states/doubts';
 import { partitionEvidence, type TopicEvidence } from './states/partition-evidence';
@@ -34,10 +33,10 @@ export class Reading {
     this.findings = new Findings(order);
   }
 
-  /** End each file before opening the next. */
-  openFile(name: string): ByteSink {
+  /** Where the files of the next input go. */
+  nextDestination(): Destination {
     const firstFile = this.findings.files.length;
-    return fileSink(name, {
+    return {
       linesOf: (file) => this.linesOf(file),
       skip: (file, reason) => {
         this.skip(file, reason);
@@ -49,7 +48,7 @@ export class Reading {
       endBundle: () => {
         this.findings.rows.sortFilesFrom(firstFile);
       },
-    });
+    };
   }
 
   addText(name: string, text: string): void {

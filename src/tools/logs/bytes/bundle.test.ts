@@ -25,7 +25,14 @@ async function read(bytes: Uint8Array, size = 1 << 16, order?: OutputOrder) {
       yield buffer.subarray(0, chunk.length);
     }
   }
-  const reading = await readStreams([{ name: 'b', chunks }], order);
+  const seekable = {
+    size: bytes.length,
+    read(at: number, length: number) {
+      bytesRead += length;
+      return Promise.resolve(new Uint8Array(bytes.subarray(at, at + length)));
+    },
+  };
+  const reading = await readStreams([{ name: 'b', chunks, seekable }], order);
   const evidence = reading.evidence();
   return {
     evidence,
@@ -100,7 +107,6 @@ describe.each(FORMATS)('a %s file', (_, pack) => {
 
   test('is in doubt wherever it breaks off', async () => {
     const bytes = pack([OUTPUT, OTHER]);
-    // A tar file is complete with the first of its two final blocks.
     const isPlainTar = bytes.length % 512 === 0;
     const lengths = isPlainTar ? [300, 512, 600, 1024, 2048] : [4, 40, 150, 200, -30, -22, -1];
     for (const length of lengths) {
@@ -132,13 +138,15 @@ describe.each(FORMATS)('a %s file', (_, pack) => {
 
 test.each(FORMATS.filter(([name]) => /^(?:zip|streamed zip|tar.gz)$/.test(name)))(
   'a %s bomb is rejected without reading the rest',
-  async (_, pack) => {
+  async (name, pack) => {
     Object.assign(LIMITS, { expansion: [{ bytes: 100_000, factor: 20 }] });
     const noise = Array.from({ length: 20_000 }, (_, at) => Math.sin(at)).join();
-    const bomb = { name: 'bomb', data: Buffer.alloc(1_000_000) };
+    const bomb = { name: 'large', data: Buffer.alloc(1_000_000) };
     const bytes = pack([OUTPUT, bomb, { name: 'noise', data: noise }, OTHER]);
     const { topics, skipped, bytesRead } = await read(bytes, 8192);
-    expect([topics, bytesRead]).toEqual(['t', 8192]);
+    expect(topics).toBe('t');
+    // A zip file's directory is searched for in its last 64 KiB.
+    expect(bytesRead).toBeLessThanOrEqual(name === 'tar.gz' ? 8192 : 80_000);
     expect(skipped).toContain('b expandsTooFar');
   },
 );
@@ -183,11 +191,53 @@ test.each([0, 8])('a changed byte in a zip member with method %i is noticed', as
   expect(names).toContain('b/describe.txt');
 });
 
-test('a second archive is read after a tar file, and reported after a zip file', async () => {
-  expect((await read(Buffer.concat([tarOf([OUTPUT]), tarOf([OTHER])]))).topics).toBe('t,u');
-  const zips = Buffer.concat([zipOf([OUTPUT]), zipOf([OTHER])]);
-  expect((await read(zips)).skipped).toEqual(['b damagedArchive']);
+test.each([tarOf, zipOf])('a second archive in one file is reported', async (pack) => {
+  const { skipped } = await read(Buffer.concat([pack([OUTPUT]), pack([OTHER])]));
+  expect(skipped).toEqual(['b damagedArchive']);
 });
+
+test('a zip file may be padded, but its directory must count all its entries', async () => {
+  const bytes = zipOf([OUTPUT, OTHER]);
+  expect((await read(Buffer.concat([bytes, Buffer.alloc(9000)]))).skipped).toEqual([]);
+  expect((await read(Buffer.concat([bytes, Buffer.from('x')]))).doubts).toEqual(['unreadInput']);
+  bytes.writeUint16LE(1, bytes.length - 12);
+  expect((await read(bytes)).skipped).toEqual(['b damagedArchive']);
+});
+
+test('a zip file that cannot be read at any position must fit into memory', async () => {
+  const bytes = zipOf([OUTPUT]);
+  const inputs: [string, Buffer][] = [
+    ['pipe', bytes],
+    ['a.zip.gz', gzipSync(bytes)],
+  ];
+  for (const input of inputs) {
+    Object.assign(LIMITS, { heldBundleBytes: bytes.length });
+    expect(await evidenceOf(input)).toMatchObject({ partitionCount: 1, skipped: [] });
+    Object.assign(LIMITS, { heldBundleBytes: bytes.length - 1 });
+    expect(await evidenceOf(input)).toMatchObject({
+      skipped: [{ reason: 'largeZipStream' }],
+      doubts: [{ kind: 'unreadInput' }],
+    });
+  }
+});
+
+test('a zip file that vanishes is not called damaged', async () => {
+  const bytes = zipOf([OUTPUT]);
+  const seekable = { size: bytes.length, read: () => Promise.reject(new Error('gone')) };
+  const reading = await readStreams([{ name: 'b', chunks: () => [bytes], seekable }]);
+  expect(reading.cluster().skipped).toEqual([{ file: 'b', reason: 'unreadable' }]);
+});
+
+test.each([0, 1000, LIMITS.heldBundleBytes])(
+  'the members before the end of a truncated tar.gz file are read when %i bytes are held',
+  async (heldBundleBytes) => {
+    Object.assign(LIMITS, { heldBundleBytes });
+    const long = { name: 'a.txt', data: `${described('1,2', 'u')}\n`.padEnd(300_000, '\n') };
+    const bytes = gzipSync(tarOf([OUTPUT, long]), { level: 0 }).subarray(0, 200_000);
+    const { topics, skipped } = await read(bytes);
+    expect([topics.split(',').sort(), skipped]).toEqual([['t', 'u'], ['b damagedArchive']]);
+  },
+);
 
 test('a bundle whose start is damaged is known by its name', async () => {
   const names = ['a.zip', 'a/b.tar.gz', 'a/._b.zip', 'a.zip/0.index'];
@@ -213,7 +263,10 @@ test.each(['gnu', 'pax', 'ustar'] as const)('reads a long name in a %s tar', asy
 });
 
 test('reads a tar without a signature, and the backslashes of Windows', async () => {
-  expect((await read(tarOf([OUTPUT], 'v7'))).names).toEqual(['b/describe.txt']);
+  expect(await evidenceOf(['a.tar', tarOf([OUTPUT], 'v7')])).toMatchObject({
+    partitionCount: 1,
+    skipped: [],
+  });
   const members = [
     { name: 'a\\', data: '' },
     { ...OUTPUT, name: 'a\\b.txt' },
@@ -252,9 +305,11 @@ test.each(['META-INF/MANIFEST.MF', 'a/desktop.ini', '.directory', 'a.txt:Zone.Id
   },
 );
 
-test('a part of a split archive is not read, but a text with the name of a zip file is', async () => {
+test('a part of a split archive is not read', async () => {
   const data = described('1,2,3') + '\n'.repeat(9000);
   const rest = zipOf([{ name: 'a', data }], { method: 0 }).subarray(31);
+  // The last part has the number of its disk.
+  rest.writeUint16LE(2, rest.length - 18);
   const middle = rest.subarray(0, 5000);
   for (const file of [
     ['a.zip', rest],
@@ -266,5 +321,4 @@ test('a part of a split archive is not read, but a text with the name of a zip f
       skipped: [{ reason: 'unsupportedArchive' }],
     });
   }
-  expect(await evidenceOf(['a.zip', data])).toMatchObject({ partitionCount: 1, doubts: [] });
 });

@@ -4,151 +4,94 @@
 import type { SkipReason } from '../evidence';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
+import { BrokenOff, readAhead, type Chunks } from './chunks';
 import { inFolderOrder } from './folder-order';
-import { IGNORING_SINK, type ByteSink } from './sink';
 
 /** What macOS, Windows, KDE and `jar` add to a folder or an archive. */
 export const METADATA =
   /(?:^|[/\\])(?:__MACOSX(?:[/\\]|$)|(?:\._[^/\\]*|META-INF[/\\]MANIFEST\.MF|\.DS_Store|\.localized|\.directory|[Dd]esktop\.ini|Thumbs\.db)$)|Zone\.Identifier$/;
 const LONGEST_PATH = 1000;
 
+export type Entry = { readonly path: string } & (
+  | {
+      readonly kind: 'file';
+      /** The memory that it takes to read the file after later entries. */
+      readonly bytesToHold: number;
+      /** Takes the name under which damage to this member alone is reported. */
+      readonly chunks: (member: string) => AsyncGenerator<Uint8Array>;
+    }
+  | { readonly kind: 'link'; readonly target: string }
+  | { readonly kind: 'skipped'; readonly reason: SkipReason }
+  | { readonly kind: 'other' }
+);
+
+export interface MemberReader {
+  read(name: string, chunks: Chunks): Promise<void>;
+  skip(name: string, reason: SkipReason): void;
+}
+
 interface HeldMember {
-  readonly path: string;
-  readonly parts: Uint8Array[];
-  bytes: number;
-  isComplete: boolean;
+  readonly name: string;
+  readonly bytes: number;
+  readonly chunks: Chunks;
 }
 
 /**
- * The members of a zip or tar file. An archive lists them in any order, but the order of files matters, for example among
- * the dumps of one metadata log. Members are therefore held until the archive ends, and then read in the order of their
- * names, as a folder is. While they take too much memory, the largest is read at once.
+ * Reads the members of a zip or tar file. An archive lists them in any order, but the order of files matters, for example
+ * among the dumps of one metadata log. Members are therefore held until the archive ends, and then read in the order of
+ * their names, as a folder is. While they take too much memory, the largest is read at once.
  */
-export class Bundle {
-  private readonly held = new Set<HeldMember>();
-  private bytes = 0;
-  /** The open member, which is either held or being read. */
-  private holding: HeldMember | null = null;
-  private reading = IGNORING_SINK;
-  private wantsMore = false;
-  private entries = 0;
-  private readonly paths = new Set<string>();
-  private readonly smallMembers = new Map<string, HeldMember>();
-  private readonly links = new Map<string, string>();
+export async function readBundle(
+  bundle: string,
+  entries: AsyncIterable<Entry>,
+  reader: MemberReader,
+): Promise<void> {
+  const held = new Set<HeldMember>();
+  const paths = new Set<string>();
+  const links = new Map<string, string>();
+  let heldBytes = 0;
+  let count = 0;
 
-  constructor(
-    private readonly name: string,
-    private readonly open: (name: string) => ByteSink,
-    private readonly skip: (name: string, reason: SkipReason) => void,
-  ) {}
-
-  /** Counts an entry of any kind. */
-  admitsEntry(): boolean {
-    if (++this.entries <= LIMITS.bundleEntries) return true;
-    this.skip(this.name, 'tooManyMembers');
-    return false;
-  }
-
-  /** An entry without content of its own, such as a directory. */
-  addOther(printed: string): void {
-    this.paths.add(pathOf(printed));
-  }
-
-  addLink(printed: string, target: string): void {
-    this.links.set(pathOf(printed), detach(target.slice(0, LONGEST_PATH)));
-  }
-
-  /** A zip file says only at its end that a member's content is the target of a link. */
-  turnIntoLink(printed: string): void {
-    const path = pathOf(printed);
-    const member = this.smallMembers.get(path);
-    if (member === undefined || !this.held.delete(member)) return;
-    const bytes = Uint8Array.from(member.parts.flatMap((part) => [...part]));
-    this.addLink(path, new TextDecoder().decode(bytes));
-  }
-
-  skipMember(printed: string, reason: SkipReason): void {
-    this.addOther(printed);
-    if (isFile(printed)) this.skip(this.nameOf(pathOf(printed)), reason);
-  }
-
-  beginMember(printed: string): void {
-    this.addOther(printed);
-    if (!isFile(printed)) return;
-    this.holding = { path: pathOf(printed), parts: [], bytes: 0, isComplete: false };
-    this.held.add(this.holding);
-  }
-
-  /** Without an open member, the bytes are ignored. */
-  push(bytes: Uint8Array): void {
-    const member = this.holding;
-    if (member === null) {
-      if (this.wantsMore) this.wantsMore = this.reading.push(bytes);
-      return;
+  async function hold(name: string, bytes: number, chunks: AsyncGenerator<Uint8Array>) {
+    const member: HeldMember = { name, bytes, chunks };
+    held.add(member);
+    heldBytes += bytes;
+    while (heldBytes > LIMITS.heldBundleBytes) {
+      const largest = [...held].reduce((one, other) => (other.bytes > one.bytes ? other : one));
+      held.delete(largest);
+      heldBytes -= largest.bytes;
+      await reader.read(largest.name, largest.chunks);
     }
-    if (bytes.length === 0) return;
-    member.parts.push(new Uint8Array(bytes));
-    member.bytes += bytes.length;
-    this.bytes += bytes.length;
-    while (this.bytes > LIMITS.heldBundleBytes) {
-      let largest: HeldMember = member;
-      for (const each of this.held) if (each.bytes > largest.bytes) largest = each;
-      this.beginReading(largest);
-      if (largest !== member) this.endReading(largest.isComplete);
-      else {
-        this.holding = null;
-        return;
-      }
+    if (bytes === 0 || !held.delete(member)) return;
+    // A member that breaks off before its first byte stays out.
+    held.add({ name, bytes, chunks: (await readAhead(chunks, Infinity)).chunks });
+  }
+
+  try {
+    for await (const entry of entries) {
+      if (++count > LIMITS.bundleEntries) throw new BrokenOff(bundle, 'tooManyMembers');
+      const path = pathOf(entry.path);
+      const name = `${bundle}/${path}`;
+      paths.add(path);
+      if (entry.kind === 'link') links.set(path, detach(entry.target.slice(0, LONGEST_PATH)));
+      if (!isFile(entry.path)) continue;
+      if (entry.kind === 'skipped') reader.skip(name, entry.reason);
+      if (entry.kind === 'file') await hold(name, entry.bytesToHold, entry.chunks(name));
     }
+  } finally {
+    for (const member of inFolderOrder(held, ({ name }) => name))
+      await reader.read(member.name, member.chunks);
   }
+  for (const path of brokenLinks(links, paths)) reader.skip(`${bundle}/${path}`, 'brokenLink');
+}
 
-  endMember(isComplete: boolean): void {
-    const member = this.holding;
-    this.holding = null;
-    if (member === null) {
-      this.endReading(isComplete);
-      return;
-    }
-    member.isComplete = isComplete;
-    if (member.bytes <= LONGEST_PATH) this.smallMembers.set(member.path, member);
-  }
+/** A link to another member adds nothing. Any other link stands for a file that was not packed. */
+function brokenLinks(links: ReadonlyMap<string, string>, paths: Set<string>): string[] {
+  if (links.size === 0) return [];
+  // An archive need not list its directories. The loop also visits the parents that it adds.
+  for (const path of paths) if (paths.size < 10 * LIMITS.bundleEntries) paths.add(parentOf(path));
 
-  /** `isWhole` is false if a member may be missing, which a link then cannot be blamed for. */
-  end(isWhole: boolean): void {
-    this.endMember(false);
-    for (const member of inFolderOrder(this.held, ({ path }) => path)) {
-      this.beginReading(member);
-      this.endReading(member.isComplete);
-    }
-    if (isWhole && this.entries <= LIMITS.bundleEntries) this.reportBrokenLinks();
-  }
-
-  private beginReading(member: HeldMember): void {
-    this.held.delete(member);
-    this.bytes -= member.bytes;
-    this.reading = this.open(this.nameOf(member.path));
-    this.wantsMore = member.parts.splice(0).every((part) => this.reading.push(part));
-  }
-
-  private endReading(isComplete: boolean): void {
-    this.reading.end(isComplete);
-    this.reading = IGNORING_SINK;
-    this.wantsMore = false;
-  }
-
-  /** A link to another member adds nothing. Any other link stands for a file that was not packed. */
-  private reportBrokenLinks(): void {
-    const { links, paths } = this;
-    if (links.size === 0) return;
-    // An archive need not list its directories. The loop also visits the parents that it adds.
-    for (const path of paths) if (paths.size < 10 * LIMITS.bundleEntries) paths.add(parentOf(path));
-    for (const [path, target] of links) {
-      if (!METADATA.test(path) && !this.leadsToMember(parentOf(path), target))
-        this.skip(this.nameOf(path), 'brokenLink');
-    }
-  }
-
-  private leadsToMember(from: string, target: string): boolean {
+  function leadsToMember(from: string, target: string): boolean {
     if (target.startsWith('/')) return false;
     let path = from;
     for (const part of target.split('/')) {
@@ -156,14 +99,14 @@ export class Bundle {
       if (part === '..') path = parentOf(path);
       else if (part !== '' && part !== '.') path = path === '' ? part : `${path}/${part}`;
       // The next link is checked by itself.
-      if (this.links.has(path)) return true;
+      if (links.has(path)) return true;
     }
-    return this.paths.has(path);
+    return paths.has(path);
   }
 
-  private nameOf(path: string): string {
-    return `${this.name}/${path}`;
-  }
+  return [...links]
+    .filter(([path, target]) => !METADATA.test(path) && !leadsToMember(parentOf(path), target))
+    .map(([path]) => path);
 }
 
 function isFile(printed: string): boolean {

@@ -1,49 +1,24 @@
+import { TextDecoder } from '@exodus/bytes/encoding-lite.js';
+import { CHUNK_SIZE } from '../limits';
 import type { LineBuffer } from '../text/line-buffer';
-import { concatenate, type ByteSink } from './sink';
+import type { Chunks } from './chunks';
 import type { Encoding } from './sniff';
 
-/** Small enough for the garbage collector to free each string cheaply. */
-export const CHUNK_SIZE = 1 << 16;
-
-export function decodingSink(encoding: Encoding, lines: LineBuffer): ByteSink {
-  const decode = encoding === 'utf-8' ? utf8Decoder() : streamDecoder(encoding);
-  return {
-    push(bytes) {
-      for (let at = 0; at < bytes.length; at += CHUNK_SIZE) {
-        lines.push(decode(bytes.subarray(at, at + CHUNK_SIZE)));
-      }
-      return true;
-    },
-    end(isComplete) {
-      lines.end(isComplete);
-    },
-  };
-}
-
-function streamDecoder(encoding: Encoding): (bytes: Uint8Array) => string {
+/** An invalid byte becomes U+FFFD. Kafka's names and numbers are ASCII, so only quoted text can show it. */
+export async function decodeInto(
+  lines: LineBuffer,
+  chunks: Chunks,
+  encoding: Encoding,
+): Promise<void> {
   const decoder = new TextDecoder(encoding);
-  return (bytes) => decoder.decode(bytes, { stream: true });
-}
-
-/** Holds back an incomplete character itself, because TextDecoder's `stream` option is much slower in Node. */
-function utf8Decoder(): (bytes: Uint8Array) => string {
-  const decoder = new TextDecoder();
-  let held = new Uint8Array(0);
-  return (chunk) => {
-    const bytes = held.length === 0 ? chunk : concatenate([held, chunk]);
-    const end = endOfWholeCharacters(bytes);
-    held = new Uint8Array(bytes.subarray(end));
-    return decoder.decode(bytes.subarray(0, end));
-  };
-}
-
-function endOfWholeCharacters(bytes: Uint8Array): number {
-  for (let back = 1; back <= 3; back++) {
-    const byte = bytes[bytes.length - back] ?? 0;
-    if (byte < 0x80) break;
-    if (byte < 0xc0) continue;
-    const length = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : 2;
-    return back < length ? bytes.length - back : bytes.length;
+  let isComplete = false;
+  try {
+    for await (const chunk of chunks) {
+      for (let at = 0; at < chunk.length; at += CHUNK_SIZE)
+        lines.push(decoder.decode(chunk.subarray(at, at + CHUNK_SIZE), { stream: true }));
+    }
+    isComplete = true;
+  } finally {
+    lines.end(isComplete);
   }
-  return bytes.length;
 }

@@ -1,43 +1,46 @@
 import { LIMITS } from '../limits';
-import type { ByteSink } from './sink';
+import { BrokenOff, type Chunks } from './chunks';
 
-/** A step expands at most about a thousand times, which bounds the memory. */
-export const STEP_BYTES = 1 << 13;
-/** An inflater buffers a header until it ends, which a damaged one never does. */
-export const BYTES_WITHOUT_OUTPUT = 1 << 20;
+const STEP_BYTES = 1 << 13;
 
 /** How far one input has expanded. All its layers and members add to the same count. */
 export class Expansion {
   /** Stays true, however much input follows. */
-  isTooFar = false;
+  private isTooFar = false;
   private packed = 0;
   private expanded = 0;
 
-  constructor(private readonly onTooFar: () => void) {}
+  constructor(private readonly input: string) {}
 
-  /** Counts the input in small steps, so that the size of a chunk does not move the limit. */
-  counting(next: ByteSink): ByteSink {
-    return {
-      push: (bytes) => {
-        for (let at = 0; at < bytes.length; at += STEP_BYTES) {
-          const step = bytes.subarray(at, at + STEP_BYTES);
-          this.packed += step.length;
-          if (!next.push(step) || this.isTooFar) return false;
-        }
-        return true;
-      },
-      end: (isComplete) => {
-        next.end(isComplete && !this.isTooFar);
-      },
-    };
+  addPacked(bytes: number): void {
+    this.packed += bytes;
   }
 
-  addExpanded(bytes: number): void {
-    if (this.isTooFar) return;
-    this.expanded += bytes;
-    this.isTooFar = LIMITS.expansion.some(
-      (limit) => this.expanded > Math.max(limit.bytes, this.packed * limit.factor),
-    );
-    if (this.isTooFar) this.onTooFar();
+  /** Counts the input in small steps, so that the size of a chunk does not move the limit. */
+  async *countingPacked(chunks: Chunks): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      for (let at = 0; at < chunk.length; at += STEP_BYTES) {
+        this.check();
+        const step = chunk.subarray(at, at + STEP_BYTES);
+        this.addPacked(step.length);
+        yield step;
+      }
+    }
+  }
+
+  async *countingExpanded(chunks: Chunks): AsyncGenerator<Uint8Array> {
+    this.check();
+    for await (const chunk of chunks) {
+      this.expanded += chunk.length;
+      this.isTooFar ||= LIMITS.expansion.some(
+        (limit) => this.expanded > Math.max(limit.bytes, this.packed * limit.factor),
+      );
+      this.check();
+      yield chunk;
+    }
+  }
+
+  private check(): void {
+    if (this.isTooFar) throw new BrokenOff(this.input, 'expandsTooFar');
   }
 }

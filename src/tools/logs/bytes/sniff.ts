@@ -1,4 +1,4 @@
-import { isTarHeader } from './tar';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 
 /** How much of a file decides what it is. */
 export const HEAD_BYTES = 4096;
@@ -8,8 +8,6 @@ export type Content = Encoding | 'gzip' | 'zip' | 'tar' | 'unsupportedArchive' |
 
 const SIGNATURES: readonly (readonly [offset: number, bytes: string, content: Content])[] = [
   [0, '\x1f\x8b', 'gzip'],
-  [0, '\xff\xfe', 'utf-16le'],
-  [0, '\xfe\xff', 'utf-16be'],
   [0, 'PK\x03\x04', 'zip'],
   [0, 'PK\x05\x06', 'zip'],
   [0, 'PK\x07\x08', 'unsupportedArchive'], // the first part of a split zip
@@ -30,7 +28,8 @@ export function contentOf(head: Uint8Array): Content {
   const text = String.fromCharCode(...head.subarray(0, 300));
   const signature = SIGNATURES.find(([offset, bytes]) => text.startsWith(bytes, offset));
   if (signature !== undefined) return signature[2];
-  if (isTarHeader(head)) return 'tar';
+  const marked = getBOMEncoding(head);
+  if (marked !== null) return marked;
   const controls = [0, 0];
   for (const [index, byte] of head.entries()) {
     if (byte < 32 && !isTextControl(byte)) controls[index % 2] = (controls[index % 2] ?? 0) + 1;
@@ -38,7 +37,7 @@ export function contentOf(head: Uint8Array): Content {
   const [even = 0, odd = 0] = controls;
   const few = Math.max(3, head.length / 100);
   if (even + odd <= few) return 'utf-8';
-  // In UTF-16 without a byte order mark, every second byte of ASCII text is zero.
+  // A piece of a UTF-16 log has no byte order mark. Taken for a binary segment, it would be skipped without a doubt.
   if (even <= few && odd > head.length * 0.4) return 'utf-16le';
   if (odd <= few && even > head.length * 0.4) return 'utf-16be';
   return 'binary';
@@ -48,9 +47,4 @@ export function contentOf(head: Uint8Array): Content {
 export function isBundle(bytes: Uint8Array): boolean {
   const content = contentOf(bytes.subarray(0, HEAD_BYTES));
   return content === 'zip' || content === 'tar';
-}
-
-/** Whether a file has a zip file's end record, which only a short comment may follow. */
-export function endsLikeZip(bytes: Uint8Array): boolean {
-  return String.fromCharCode(...bytes.subarray(-HEAD_BYTES)).includes('PK\x05\x06');
 }

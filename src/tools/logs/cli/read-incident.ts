@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { constants, createGunzip, gunzipSync } from 'node:zlib';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { contentOf, isBundle } from '../bytes/sniff';
 import type { Evidence } from '../evidence';
 import { readIncident } from '../incident/incident-file';
@@ -31,7 +32,7 @@ const INCIDENT_FIELD = /"format"\s*:\s*"isrscope-incident|"brokerEvents"\s*:/i;
 export function divertingIncident(input: StreamInput, found: SharedIncident[]): StreamInput {
   const { name } = input;
   return {
-    name,
+    ...input,
     async *chunks() {
       let content: Uint8Array[] | null | undefined;
       let length = 0;
@@ -54,8 +55,7 @@ export function divertingIncident(input: StreamInput, found: SharedIncident[]): 
 function isIncident(firstChunk: Uint8Array): boolean {
   const bytes = unpackedHead(firstChunk).subarray(0, HEAD_BYTES);
   if (isBundle(bytes)) return false;
-  // Without its zero bytes and its byte order mark, ASCII in UTF-16 is ASCII.
-  const head = new TextDecoder().decode(bytes).replaceAll(/[\0\ufffd]/g, '');
+  const head = legacyHookDecode(bytes);
   const isJson = /^\s*[{/`]/.test(head) && INCIDENT_FIELD.test(head);
   return isJson || linkRouteOf(head)?.kind === 'toolFile';
 }

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Seekable } from '../bytes/chunks';
 import type { StreamInput } from '../read-streams';
 import { linkRouteOf } from '#files/link-route';
 import { oneLine } from '#i18n/user-text';
@@ -40,7 +41,7 @@ export function inputsOf(paths: readonly string[], context: Context): StreamInpu
       const real = realpathSync(path);
       if (seen.has(real)) return [];
       seen.add(real);
-      if (stats.isFile()) return [inputOf(path)];
+      if (stats.isFile()) return [{ ...inputOf(path), seekable: seekableOf(path, stats.size) }];
       return readdirSync(path)
         .sort()
         .flatMap((name) => below(join(path, name), false));
@@ -60,4 +61,19 @@ export function inputsOf(paths: readonly string[], context: Context): StreamInpu
     if (link.kind !== 'toolFile') throw wrongLinkError(link);
     return [{ name: 'the link', chunks: () => [Buffer.from(path)] }];
   });
+}
+
+function seekableOf(path: string, size: number): Seekable {
+  return {
+    size,
+    async read(at, length) {
+      const file = await open(path);
+      try {
+        const { buffer, bytesRead } = await file.read(new Uint8Array(length), 0, length, at);
+        return buffer.subarray(0, bytesRead);
+      } finally {
+        await file.close();
+      }
+    },
+  };
 }

@@ -31,17 +31,22 @@ function* streamsOf(
   let finishedBytes = 0;
   let reportedMs = -Infinity;
   for (const { name, file } of all) {
+    // A zip file is not read from start to end, so the progress counts bytes rather than a position.
+    let fileBytes = 0;
+    const read = async (at: number, length: number) => {
+      if (performance.now() - reportedMs >= PROGRESS_INTERVAL_MS) {
+        reportedMs = performance.now();
+        void progress({ name, bytesRead: finishedBytes + fileBytes, totalBytes });
+      }
+      fileBytes = Math.min(file.size, fileBytes + length);
+      return new Uint8Array(await file.slice(at, at + length).arrayBuffer());
+    };
     yield {
       name,
       async *chunks() {
-        for (let at = 0; at < file.size; at += CHUNK_BYTES) {
-          if (performance.now() - reportedMs >= PROGRESS_INTERVAL_MS) {
-            reportedMs = performance.now();
-            void progress({ name, bytesRead: finishedBytes + at, totalBytes });
-          }
-          yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
-        }
+        for (let at = 0; at < file.size; at += CHUNK_BYTES) yield await read(at, CHUNK_BYTES);
       },
+      seekable: { size: file.size, read },
     };
     finishedBytes += file.size;
   }
