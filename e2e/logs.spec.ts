@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { tarOf, zipOf } from '#tools/logs/bytes/testing/archives';
 import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
 import { goBack } from './history';
@@ -91,6 +92,26 @@ test('describe output pasted on another page gets advice, and more can be added'
   await page.getByRole('searchbox').fill('parcels 2');
   await expect(links).toHaveText(['parcels-2']);
   expect(await violations(page)).toEqual([]);
+});
+
+test('zip and tar files are unpacked in the worker, and a truncated one is reported', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/logs');
+  const members = (name: string) => [{ name: 'a.txt', data: sample(name) }];
+  const zip = zipOf(members('describe-zookeeper-no-leader'));
+  const files = {
+    'a.zip': zip,
+    'b.tgz': gzipSync(tarOf(members('log-3.6-unclean-election'))),
+    'c.zip': zip.subarray(0, -30),
+  };
+  await page
+    .getByTestId('log-files')
+    .setInputFiles(Object.entries(files).map(([name, buffer]) => ({ name, mimeType: '', buffer })));
+  await expect(page.getByRole('button', { name: 'All 5 partitions' })).toBeVisible();
+  await expect(page.getByTestId('read-counts')).toContainText('1 file was skipped');
+  await expect(page.getByTestId('read-counts')).toContainText('c.zip is incomplete or damaged');
 });
 
 test('50,000 partitions are listed a page at a time, and can be searched', async ({

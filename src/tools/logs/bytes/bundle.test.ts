@@ -251,6 +251,16 @@ test('a bundle whose start is damaged is known by its name', async () => {
   ).toBe('damagedArchive,damagedArchive,binary,binary');
 });
 
+test('damage that looks like a binary file is reported', async () => {
+  const files: [string, Buffer][] = [
+    ['a.tar', Buffer.alloc(10_240)],
+    ['a.gz', gzipSync(Buffer.alloc(1000)).subarray(0, -1)],
+    ['a.zip', zipOf([{ name: 'a', data: 'a'.repeat(9000) }], { method: 0 }).fill(0, 100, 600)],
+  ];
+  for (const file of files)
+    expect((await evidenceOf(file)).skipped.at(-1)?.reason).toBe('damagedArchive');
+});
+
 test('a damaged tar header ends the reading', async () => {
   const bytes = tarOf([OUTPUT, OTHER]).fill('x', 1024, 1025);
   expect(await read(bytes)).toMatchObject({ topics: 't', skipped: ['b damagedArchive'] });

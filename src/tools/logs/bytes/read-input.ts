@@ -62,8 +62,9 @@ export async function readInput(input: StreamInput, destination: Destination): P
       // It still counts as a file.
       destination.linesOf(name);
       destination.skip(name, reason);
-      // Damage can make a member look binary, and only the checksum at its end tells.
-      if (layers.bundle && !layers.gzip) for await (const _ of chunks);
+      // Damage can make a file look binary, and only its end tells. A large file on its own is not worth the time.
+      if ((layers.bundle && !layers.gzip) || head.length < HEAD_BYTES)
+        for await (const _ of chunks);
     } finally {
       await source.return(undefined);
     }

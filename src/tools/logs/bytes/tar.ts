@@ -1,6 +1,6 @@
 import { createTarDecoder, type ParsedTarEntry } from 'modern-tar';
 import type { Entry } from './bundle';
-import { blaming, itemsOf } from './chunks';
+import { blaming, BrokenOff, itemsOf } from './chunks';
 
 /** The entries of a tar file. Each one's content must be read before the next is requested, or it is lost. */
 export async function* tarEntries(
@@ -16,11 +16,15 @@ export async function* tarEntries(
     },
   });
   const entries = packed.pipeThrough(createTarDecoder({ strict: true }));
+  let isEmpty = true;
   for await (const entry of blaming(name, 'damagedArchive', () => itemsOf(entries))) {
+    isEmpty = false;
     yield entryOf(name, entry);
     // If the archive is damaged here, the next entry fails too.
     if (!entry.body.locked) await entry.body.cancel().catch(() => undefined);
   }
+  // A failed copy can leave nothing but zeros, which is a valid archive.
+  if (isEmpty) throw new BrokenOff(name, 'damagedArchive');
 }
 
 function entryOf(name: string, { header, body }: ParsedTarEntry): Entry {
