@@ -4,7 +4,7 @@
  */
 
 import { crc32 } from '@exodus/bytes/crc.js';
-import { latin1fromString } from '@exodus/bytes/single-byte.js';
+import { isomorphicEncode } from '@exodus/bytes/encoding-lite.js';
 
 export const WITHOUT_METADATA = { jpeg, png, webp, gif, 'svg+xml': svg } as const;
 
@@ -51,7 +51,7 @@ function png(file: string): string {
     if (PNG_CHUNKS.test(name)) kept += file.slice(at, end);
     else if (exif !== null)
       kept +=
-        bytesOf(exif.length, 4) + name + exif + bytesOf(crc32(latin1fromString(name + exif)), 4);
+        bytesOf(exif.length, 4) + name + exif + bytesOf(crc32(isomorphicEncode(name + exif)), 4);
     at = end;
   }
   return kept;

@@ -63,8 +63,7 @@ export async function readInput(input: StreamInput, destination: Destination): P
       destination.linesOf(name);
       destination.skip(name, reason);
       // Damage can make a file look binary, and only its end tells. A large file on its own is not worth the time.
-      if ((layers.bundle && !layers.gzip) || head.length < HEAD_BYTES)
-        for await (const _ of chunks);
+      if ((layers.bundle && !layers.gzip) || head.length < HEAD_BYTES) await drain(chunks);
     } finally {
       await source.return(undefined);
     }
@@ -139,6 +138,11 @@ function contentByName(name: string, content: Content): Content {
 
 async function* generatorOf(chunks: Chunks): AsyncGenerator<Uint8Array> {
   yield* chunks;
+}
+
+async function drain(chunks: Chunks): Promise<void> {
+  const rest = generatorOf(chunks);
+  while ((await rest.next()).done !== true);
 }
 
 /** Tells a file that cannot be read from an archive that is damaged. */

@@ -84,13 +84,15 @@ async function entryOf(entry: ZipEntry, expansion: Expansion): Promise<Entry> {
 }
 
 function contentOf(entry: FileEntry): ReadableStream<Uint8Array> {
-  let fail: ((error: unknown) => void) | undefined;
+  let controller: TransformStreamDefaultController<Uint8Array>;
   const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>({
-    start(controller) {
-      fail = controller.error.bind(controller);
+    start(given) {
+      controller = given;
     },
   });
   // zip.js leaves the stream open if it rejects the entry's header.
-  entry.getData(writable).catch(fail);
+  entry.getData(writable).catch((error: unknown) => {
+    controller.error(error);
+  });
   return readable;
 }
