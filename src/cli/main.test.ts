@@ -286,7 +286,42 @@ test('serve redirects to a folder’s trailing slash, and knows the type of the 
     expect(await article.text()).toBe('<title>article</title>');
     expect(await fetch(`${server.url}learn`)).toMatchObject({ status: 404, redirected: false });
     const { headers } = await fetch(`${server.url}sitemap.xml`);
-    expect(headers.get('content-type')).toBe('application/xml');
+    expect(headers.get('content-type')).toBe('text/xml');
+  } finally {
+    await server.close();
+  }
+});
+
+test('serve sends a range of a file that was written after it started, and survives invalid ranges', async () => {
+  const server = await serveFolder(page, 0);
+  const get = (range: string) => fetch(`${server.url}video.mp4`, { headers: { range } });
+  try {
+    file('page/video.mp4', '0123456789');
+    expect((await get('bytes=10-')).status).toBe(416);
+    await expect(get('bytes=5-2')).rejects.toThrow('fetch failed');
+    const part = await get('bytes=2-5');
+    expect([part.status, await part.text()]).toEqual([206, '2345']);
+    expect(Object.fromEntries(part.headers)).toMatchObject({
+      'content-range': 'bytes 2-5/10',
+      'content-type': 'video/mp4',
+    });
+    expect(await (await get('bytes=7-')).text()).toBe('789');
+  } finally {
+    await server.close();
+  }
+});
+
+test('serve only reads, and tells browsers not to guess or to reuse a response', async () => {
+  file('page/licences.txt', '© 作者');
+  const server = await serveFolder(page, 0);
+  try {
+    expect((await fetch(server.url, { method: 'POST' })).status).toBe(405);
+    const { headers } = await fetch(`${server.url}licences.txt`, { method: 'HEAD' });
+    expect(Object.fromEntries(headers)).toMatchObject({
+      'cache-control': 'no-cache',
+      'content-type': 'text/plain; charset=utf-8',
+      'x-content-type-options': 'nosniff',
+    });
   } finally {
     await server.close();
   }

@@ -1,30 +1,12 @@
 import { once } from 'node:events';
-import { readFile, realpath } from 'node:fs/promises';
+import { access, constants, realpath, stat } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname, join, sep } from 'node:path';
+import { join, sep } from 'node:path';
+import sirv from 'sirv';
 
 /** The server is for this computer only. */
 const HOST = '127.0.0.1';
-
-const CONTENT_TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.css': 'text/css; charset=utf-8',
-  '.txt': 'text/plain; charset=utf-8',
-  '.json': 'application/json',
-  '.xml': 'application/xml',
-  '.webmanifest': 'application/manifest+json',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-  '.webm': 'video/webm',
-  '.vtt': 'text/vtt; charset=utf-8',
-  '.woff2': 'font/woff2',
-};
-
-export function contentTypeOf(path: string): string {
-  return CONTENT_TYPES[extname(path)] ?? 'application/octet-stream';
-}
 
 /** Responds to a request, or calls `next` to pass it on. Vite's servers take the same. */
 export type Middleware = (
@@ -48,8 +30,10 @@ export async function serveFolder(
   first?: Middleware,
 ): Promise<StaticServer> {
   const root = await realpath(folder);
+  // With `dev`, sirv looks for a file at each request, so the page can be rebuilt while it is served.
+  const send = sirv(root, { dev: true, extensions: [], setHeaders });
   const server = createServer((request, response) => {
-    const next = (): void => void respond(root, request, response);
+    const next = (): void => void respond(root, send, request, response);
     if (first === undefined) next();
     else first(request, response, next);
   });
@@ -64,40 +48,48 @@ export async function serveFolder(
   };
 }
 
-async function respond(root: string, request: IncomingMessage, response: ServerResponse) {
-  if (request.method !== 'GET' && request.method !== 'HEAD') {
-    response.writeHead(405, { Allow: 'GET, HEAD' }).end();
-    return;
-  }
-  const [, path = '', query = ''] = /^([^?]*)(.*)/s.exec(request.url ?? '/') ?? [];
-  const file = await fileAt(root, path);
-  if (file === null) {
-    if ((await fileAt(root, `${path}/`)) === null) {
-      response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');
-    } else {
-      // A page's relative URLs need its folder's slash. Browsers would remember a permanent redirect for this port.
-      const folder = path.slice(path.lastIndexOf('/') + 1);
-      response.writeHead(302, { Location: `./${folder}/${query}` }).end();
-    }
-    return;
-  }
-  response.writeHead(200, {
-    'Content-Type': contentTypeOf(file.path),
-    'Content-Length': file.body.length,
-    // Another version, or another application, may use this port tomorrow.
-    'Cache-Control': 'no-cache',
-    'X-Content-Type-Options': 'nosniff',
-  });
-  response.end(file.body);
+function setHeaders(response: ServerResponse, path: string): void {
+  // Another version, or another application, may use this port tomorrow.
+  response.setHeader('Cache-Control', 'no-cache').setHeader('X-Content-Type-Options', 'nosniff');
+  // sirv names the encoding of HTML only, and the licences are not ASCII.
+  if (path.endsWith('.txt')) response.setHeader('Content-Type', 'text/plain; charset=utf-8');
 }
 
-/** Null for a malformed URL, a missing file, and a path or symbolic link that leads out of the root. */
-async function fileAt(root: string, urlPath: string) {
+/** Decides what is sent, because sirv accepts any method, follows links out of its folder and never redirects. */
+async function respond(
+  root: string,
+  send: (request: IncomingMessage, response: ServerResponse) => void,
+  request: IncomingMessage,
+  response: ServerResponse,
+) {
+  const [, path = '', query = ''] = /^([^?#]*)(.*)/s.exec(request.url ?? '/') ?? [];
+  const file = path.replace(/\/$/, '/index.html');
+  if (request.method !== 'GET' && request.method !== 'HEAD') {
+    response.writeHead(405, { Allow: 'GET, HEAD' }).end();
+  } else if (await isFileIn(root, file)) {
+    request.url = file;
+    try {
+      send(request, response);
+    } catch {
+      // sirv throws if a range ends before it starts, which must not end the process.
+      response.destroy();
+    }
+  } else if (await isFileIn(root, `${path}/index.html`)) {
+    // A page's relative URLs need its folder's slash. Browsers would remember a permanent redirect for this port.
+    const folder = path.slice(path.lastIndexOf('/') + 1);
+    response.writeHead(302, { Location: `./${folder}/${query}` }).end();
+  } else {
+    response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');
+  }
+}
+
+/** False for a malformed URL, a missing or unreadable file, and a path or symbolic link that leads out of the root. */
+async function isFileIn(root: string, urlPath: string): Promise<boolean> {
   try {
-    const name = decodeURIComponent(urlPath);
-    const path = await realpath(join(root, name.endsWith('/') ? `${name}index.html` : name));
-    return path.startsWith(root + sep) ? { path, body: await readFile(path) } : null;
+    const path = await realpath(join(root, decodeURI(urlPath)));
+    await access(path, constants.R_OK);
+    return path.startsWith(root + sep) && (await stat(path)).isFile();
   } catch {
-    return null;
+    return false;
   }
 }
