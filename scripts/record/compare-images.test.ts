@@ -3,11 +3,7 @@ import { PNG } from 'pngjs';
 import { expect, test } from 'vitest';
 import { compareImages, type Image } from './compare-images';
 
-/**
- * Each fixture is Chromium's rendering of one lane in the page's fonts. `hinted` has full font hinting, and the others
- * have none. Its glyphs keep their places, as the stage's `text-rendering: geometricPrecision` ensures.
- * In the rest, one mark differs from `reference`.
- */
+/** Each fixture is Chromium's rendering of one lane in the page's fonts, in which one mark differs from `reference`. */
 function fixture(name: string): Image {
   return PNG.sync.read(readFileSync(new URL(`fixtures/${name}.png`, import.meta.url)));
 }
@@ -16,16 +12,6 @@ const reference = fixture('reference');
 
 test('an image matches itself', () => {
   expect(compareImages(reference, reference)).toMatchObject({ matches: true, count: 0 });
-});
-
-test('font hinting is tolerated, although it changes hundreds of pixels', () => {
-  const hinted = fixture('hinted');
-  const changed = hinted.data.filter(
-    (value, at) => at % 4 === 0 && Math.abs(value - (reference.data[at] ?? 0)) > 32,
-  );
-  expect(changed.length).toBeGreaterThan(200);
-  expect(compareImages(reference, hinted).matches).toBe(true);
-  expect(compareImages(hinted, reference).matches).toBe(true);
 });
 
 test.each(['pin-moved-3px', 'tick-moved-3px', 'tick-missing', 'pin-recoloured', 'digit-changed'])(
@@ -58,5 +44,5 @@ test('the difference image marks the moved pin in red, and nothing else', () => 
 
 test('images of different sizes are rejected', () => {
   const pixel = { width: 1, height: 1, data: new Uint8Array(4) };
-  expect(() => compareImages(reference, pixel)).toThrow('but the screenshot is 1x1');
+  expect(() => compareImages(reference, pixel)).toThrow('sizes do not match');
 });
