@@ -7,6 +7,7 @@ import {
   UNSEEN_QUESTIONS,
 } from './testing/forum-questions';
 import { idOf, isAnswer, SOURCES } from './testing/sources';
+import { TYPED_QUERIES } from './testing/typed-queries';
 
 const search = new Search(SOURCES);
 
@@ -14,6 +15,7 @@ test.each([
   { name: 'tuning', questions: TUNING_QUESTIONS, count: 30, least: 27 },
   { name: 'further tuning', questions: MORE_TUNING_QUESTIONS, count: 36, least: 33 },
   { name: 'unseen', questions: UNSEEN_QUESTIONS, count: 20, least: 17 },
+  { name: 'typed', questions: TYPED_QUERIES, count: 25, least: 23 },
 ])(
   'at least $least of the $count $name questions have a right answer among the first three results',
   ({ questions, count, least }) => {

@@ -31,7 +31,11 @@ const UNKNOWN_RARITY = 2;
 /** How much a number counts, or a word that is in no title and no keyword. Such a word is rare only by chance. */
 const INCIDENTAL_WEIGHT = 0.45;
 
-/** Ranks items by BM25F, over single tokens and pairs of neighbours. */
+/**
+ * Ranks items by BM25F, over single tokens and pairs of neighbours. MiniSearch scores each field by itself and adds the
+ * scores, so a common word in several fields outweighs the rest of a question. It misses the thresholds of
+ * forum-questions.test.ts, also with its fields merged and its parameters tuned, which takes as much code as this.
+ */
 export class Ranking<Item> {
   /** For each token and pair, its weighted count in each item that has it. */
   private readonly counts = new Map<string, Map<Item, number>>();

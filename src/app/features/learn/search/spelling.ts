@@ -1,3 +1,4 @@
+import { distance } from 'fastest-levenshtein';
 import { tokensOfWords } from './tokens';
 import { stemOf, wordsOf } from './words';
 
@@ -5,7 +6,10 @@ const PREFIX_LENGTH_MIN = 3;
 /** A shorter word that differs by one letter is usually another word. */
 const TYPO_LENGTH_MIN = 7;
 
-/** Reads a query's unknown words as words of the searched texts: run together, unfinished or mistyped. */
+/**
+ * Reads a query's unknown words as words of the searched texts: run together, unfinished or mistyped. MiniSearch prefers
+ * the shortest completion, so it would read “rep” as “repair” and not as “replicas”.
+ */
 export class Speller {
   /** The words of each name, by its letters alone: `alterpartition` gives `alter` and `partition`. */
   private readonly spellings = new Map<string, readonly string[]>();
@@ -43,12 +47,9 @@ export class Speller {
   }
 }
 
-/** Whether one letter was changed, added or dropped, or two neighbours were swapped. */
+/** Swapped letters count as two edits. Any other two edits usually give another word, as “external” and “internal” do. */
 function isOneTypoApart(one: string, other: string): boolean {
-  let at = 0;
-  while (at < one.length && one[at] === other[at]) at++;
-  const isRestEqual = (skipOne: number, skipOther: number) =>
-    one.slice(at + skipOne) === other.slice(at + skipOther);
-  const isSwap = one[at] === other[at + 1] && one[at + 1] === other[at] && isRestEqual(2, 2);
-  return isSwap || isRestEqual(1, 1) || isRestEqual(1, 0) || isRestEqual(0, 1);
+  const sorted = (word: string) => Array.from(word).sort().join('');
+  const edits = distance(one, other);
+  return edits === 1 || (edits === 2 && sorted(one) === sorted(other));
 }

@@ -9,6 +9,16 @@ export const STOP_WORDS = `a about achieve actually again also always am an and 
   understand up us use used using usually ve versus vs want was way we were what whats when where whether which while
   who why will with work works would you your`;
 
+/** Words whose stem is that of another subject: a partitioned broker is not a partition, nor a producer a write. */
+export const UNSTEMMED: readonly string[] = [
+  'consumer',
+  'controlled',
+  'controller',
+  'follower',
+  'partitioned',
+  'producer',
+];
+
 /**
  * Ways to say one thing. Texts and queries are both rewritten to the first of a line, the longest match first, so each
  * way finds the others. Endings do not matter.
@@ -51,17 +61,23 @@ export const SYNONYMS: readonly string[] = [
   'directory, dir, folder',
   'imbalance, imbalanced, unbalanced, skew, uneven, unevenly',
 
+  // Forms of one word that the stemmer keeps apart
+  'add, adding',
+  'deliver, delivery',
+  'queue, queued',
+  'recover, recovery',
+
   // Symptoms
   'loss, lose, lost, missing, disappear, vanish, gone',
   'crash, die, dies, died, dying, dead, down, go down, goes down, went down, kill',
   'fail, failure, outage',
   'shutdown, shut down, shuts down',
-  'graceful, cleanly, controlled',
+  'graceful, gracefully, cleanly, controlled',
   'restart, reboot, bounce',
   'pause, freeze, frozen',
   'stuck, hang, hung, stall, block',
   'lag, behind, fall behind, out of sync, not in sync, not keep up, cannot keep up, can t keep up',
-  'slow, slower',
+  'slow, slower, slowly',
   'diskfull, disk full, disk is full, full disk, out of disk space, out of space, no space left, enospc',
   'timeout, time out',
   'duplicate, twice, more than once, multiple times, duplication',

@@ -1,4 +1,6 @@
+import { stemmer } from 'stemmer';
 import { withEnglishTerms } from './other-languages';
+import { UNSTEMMED } from './vocabulary';
 
 /** A KIP or an issue, a number such as K2.2 or 3.7, a run of Han characters, or any other word. */
 const WORD =
@@ -29,13 +31,14 @@ function pairsOf(run: string): readonly string[] {
     : characters.slice(1).map((second, at) => `${characters[at] ?? ''}${second}`);
 }
 
+/** Stemming is slow, and the texts repeat a few thousand words. */
+const stems = new Map(
+  UNSTEMMED.flatMap((word) => [word, `${word}s`].map((form) => [form, word] as const)),
+);
+
 /** Drops the ending of an English word, so that "truncation" also finds "truncates". */
 export function stemOf(word: string): string {
-  return word
-    .replace(/(?<=[a-z]{2}[^s\d])s$/, '')
-    .replace(/(?<=[a-z]{3})bility$/, 'ble')
-    .replace(/(?<=[a-z]{3}[^n])ly$|(?<=[a-z]{3}er)y$/, '')
-    .replace(/(?<=[a-z]{3})(?:ing|ed|e)$|(?<=[a-z]{4})(?:ion|ment)$/, '')
-    .replace(/(?<=[a-z]{3})y$/, 'i')
-    .replace(/(?<=[a-z]{2})([bgmnpt])\1$/, '$1');
+  const stem = stems.get(word) ?? stemmer(word);
+  stems.set(word, stem);
+  return stem;
 }
