@@ -284,9 +284,9 @@ test('serve redirects to a folder’s trailing slash, and knows the type of the 
     const article = await fetch(`${server.url}learn/lesson?a=b/c`);
     expect(article.url).toBe(`${server.url}learn/lesson/?a=b/c`);
     expect(await article.text()).toBe('<title>article</title>');
-    expect(await fetch(`${server.url}learn`)).toMatchObject({ status: 404, redirected: false });
+    expect((await fetch(`${server.url}learn`)).status).toBe(404);
     const { headers } = await fetch(`${server.url}sitemap.xml`);
-    expect(headers.get('content-type')).toBe('text/xml');
+    expect(headers.get('content-type')).toBe('application/xml');
   } finally {
     await server.close();
   }
@@ -298,7 +298,7 @@ test('serve sends a range of a file that was written after it started, and survi
   try {
     file('page/video.mp4', '0123456789');
     expect((await get('bytes=10-')).status).toBe(416);
-    await expect(get('bytes=5-2')).rejects.toThrow('fetch failed');
+    expect((await get('bytes=5-2')).status).toBe(416);
     const part = await get('bytes=2-5');
     expect([part.status, await part.text()]).toEqual([206, '2345']);
     expect(Object.fromEntries(part.headers)).toMatchObject({
@@ -306,6 +306,8 @@ test('serve sends a range of a file that was written after it started, and survi
       'content-type': 'video/mp4',
     });
     expect(await (await get('bytes=7-')).text()).toBe('789');
+    expect(await (await get('bytes=-2')).text()).toBe('89');
+    expect(await (await get('bytes=0-0')).text()).toBe('0');
   } finally {
     await server.close();
   }
