@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { slowDiskFile } from '#bench/slow-disk';
 import { cli } from '#cli/testing/terminal';
 import { readAs } from '#files/read-file';
-import { unstoredRun } from '#worker/links/write-link';
+import { unstoredRun } from '#worker/runs/run-file';
 import { replay } from '#worker/runs/replay';
 import { openTab } from '#worker/testing/worlds';
 import { FrameLines } from './frame-lines';

@@ -4,7 +4,7 @@ import { InputError } from '#core/model';
 import type { TimelineModel } from '#engine/timeline-model';
 import { FileError } from '#files/file-error';
 import { readAs } from '#files/read-file';
-import { unstoredRun } from '#worker/links/write-link';
+import { unstoredRun } from '#worker/runs/run-file';
 import { replayInputSync } from '#worker/runs/replay';
 import { FrameLines } from './frame-lines';
 import { frameJson, partitionsOf } from './run-json';

@@ -2,10 +2,9 @@ import { configOf } from '#content/essay/bad-days';
 import type { Design } from '#content/essay/design';
 import { linkCode } from '#files/link-code';
 import t from '#texts/design-talk';
-import { unstoredRun } from '../links/write-link';
 import type { DesignRouteParams } from '../protocol/requests';
 import type { RunContext } from '../runs/run-context';
-import { writeRunFile } from '../runs/run-file';
+import { writeRunFile, unstoredRun } from '../runs/run-file';
 import { talkFile } from './talk';
 
 /** The time between the producer's writes, which is the same as in a new sandbox. */

@@ -9,7 +9,8 @@ import { replayInput } from '../runs/replay';
 import { failureOf, Rejection } from '../validation/rejection';
 import { scenarioRun, type Run } from '../storage/run';
 import { differs } from './checksum';
-import { unstoredRun, type LinkContent } from './write-link';
+import type { LinkContent } from './write-link';
+import { unstoredRun } from '../runs/run-file';
 
 export type Link = Shared & LinkContent;
 

@@ -10,11 +10,11 @@ import type { ActiveRun } from '../runs/open-run';
 import type { Failure } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import { notFound, wrongInput } from '../validation/rejection';
-import { writeRunFile } from '../runs/run-file';
+import { writeRunFile, unstoredRun } from '../runs/run-file';
 import type { RunContext } from '../runs/run-context';
 import { differs } from './checksum';
 import { replayLink, withLink, type Link } from './read-link';
-import { shareCodeOf, unstoredRun } from './write-link';
+import { shareCodeOf } from './write-link';
 
 /**
  * The id that names a scenario or a run in a URL for any browser: the id of a built-in scenario, or else a share code, which

@@ -7,8 +7,7 @@ import type { RunFile } from '#files/run-format';
 import { writeShareCode } from '#files/share-code';
 import type { Scenario } from '#lessons/scenario';
 import { asUserLesson } from '#lessons/user-lesson';
-import type { RunSource } from '../storage/run';
-import { writeRunFile } from '../runs/run-file';
+import { unstoredRun, writeRunFile } from '../runs/run-file';
 import { conclusionOf } from '../scenarios/conclusion';
 import { sharedCommands } from '../scenarios/lesson';
 import { checksumOf } from './checksum';
@@ -41,11 +40,6 @@ export async function shareCodeOf(
     text: writeRunFile(unstoredRun(lesson === null ? run : { ...run, scenarioId: null })),
     lessonText: lesson === null ? null : portableText(lessonOfBranch(lesson, branch)),
   });
-}
-
-/** A run file's content as a run without an id, which is the form that `replay` and `writeRunFile` take. */
-export function unstoredRun({ commands, ...head }: RunFile): RunSource {
-  return { run: { ...head, runId: '', kind: 'own', forkedFrom: null, createdSeq: 0 }, commands };
 }
 
 function portableText(lesson: Scenario): string {

@@ -1,4 +1,5 @@
 import { validate } from '#input/validate';
+import type { RunFile } from '#files/run-format';
 import { newestFormat } from '#migrations/versions';
 import { commandList } from '#models/command-schema';
 import { configSchemaFor } from '../validation/check-input';
@@ -19,4 +20,9 @@ export function writeRunFile(source: RunSource): string {
   const lines = commands.map((command) => `\n    ${JSON.stringify(command)}`).join(',');
   const end = lines === '' ? '' : '\n  ';
   return `{\n${fields.join('')}  "commands": [${lines}${end}]\n}\n`;
+}
+
+/** A run file's content as a run without an id, which is the form that `replay` and `writeRunFile` take. */
+export function unstoredRun({ commands, ...head }: RunFile): RunSource {
+  return { run: { ...head, runId: '', kind: 'own', forkedFrom: null, createdSeq: 0 }, commands };
 }

@@ -10,7 +10,7 @@ import { isBlocked } from '../simulation/snapshot';
 import { truthOf, verdictOf } from '../simulation/verdict';
 import { BROKERS, variantOf } from '../variant';
 import { sampled } from '#testing/sweep';
-import { unstoredRun } from '#worker/links/write-link';
+import { unstoredRun } from '#worker/runs/run-file';
 import { replay } from '#worker/runs/replay';
 import { drillById, DRILLS, type DrillId } from './drills';
 import drillTexts from '#texts/drill-texts';

@@ -13,7 +13,7 @@ import { HOMEWORK_LIMITS } from '../homework/homework-format';
 import type { ChallengeAttempt, Source } from './protocol';
 import { LinkError } from '#files/share-code';
 import { CONTENT_VERSION } from '#migrations/scenario-versions';
-import { unstoredRun } from '#worker/links/write-link';
+import { unstoredRun } from '#worker/runs/run-file';
 import type { OfRun } from '#worker/protocol/index';
 import { newRun } from '#worker/runs/load-run';
 import type { ActiveRun } from '#worker/runs/open-run';
