@@ -78,7 +78,6 @@ async function installed(version: string) {
   vi.stubGlobal('self', {
     registration: { scope: SCOPE, unregister: () => Promise.resolve(true) },
     clients: {
-      // eslint-disable-next-line id-denylist -- The browser's name for it.
       claim: () => Promise.resolve(),
       matchAll: () => Promise.resolve(tabs.map((url) => ({ url }))),
     },

@@ -56,7 +56,6 @@ async function worker(
   vi.stubGlobal('self', {
     registration: { scope, unregister },
     clients: {
-      // eslint-disable-next-line id-denylist -- The browser's name for it.
       claim: () => Promise.resolve(),
       matchAll: () => Promise.resolve(Array.from({ length: tabs }, () => ({ url: scope }))),
     },
