@@ -12,6 +12,13 @@ test('an indented part is joined to a message without a time, and later lines ke
   expect(wrapped.damaged).toHaveLength(1);
 });
 
+test.each(['\tat kafka.Kafka.main(Kafka.scala:1)', '  ID | ISR', '  log.dirs = /d', '  a note'])(
+  '%j below the line of another program stays a line of its own',
+  (line) => {
+    expect(readEvidence(`[2025-03-04 10:15:02] INFO Result:\n${line}\n`).unrecognisedLines).toBe(2);
+  },
+);
+
 test.each([
   [
     'cutOff',

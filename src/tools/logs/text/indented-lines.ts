@@ -13,15 +13,15 @@ const PREFIX = new RegExp(
 );
 /** Kafka ends a line with its logger, which a thread may follow. */
 const LOGGER = /\(\w+(?:\.[\w$]+)+(?::\d+)?\)(?: \[[^\]]*\])?$/;
-/** Programs indent stack traces, settings and JSON. */
-const PRINTED = /^(?:at [\w.$/<>]+\(|\.\.\. |Caused by:|[\w.]+ =|"[^"]*" ?:)/;
+/** Programs indent stack traces, settings, JSON and tables. */
+const PRINTED = /^(?:at [\w.$/<>]+\(|\.\.\. |Caused by:|[\w.]+ =|"[^"]*" ?:)| \| | {3}/;
 
 /** Nobody wraps a long text by hand, so only a file's first lines are examined. */
 export class IndentedLines {
   private examined = 0;
   /** The last line with its continuations, which the next text may continue. */
-  private held = '';
-  private lineFeeds = 0;
+  private held: string[] = [];
+  private whole = '';
 
   get isDone(): boolean {
     return this.examined >= LINES_EXAMINED;
@@ -35,19 +35,22 @@ export class IndentedLines {
       const end = text.indexOf('\n', start);
       const line = text.slice(start, end);
       start = end + 1;
-      const whole = joined(this.held, line);
+      const whole = joined(this.whole, line);
       if (whole === null) complete += this.release();
-      this.held = whole ?? line;
-      this.lineFeeds++;
+      this.whole = whole ?? line;
+      this.held.push(line);
     }
     return this.isDone ? complete + this.release() + text.slice(start) : complete;
   }
 
+  /** Another program may indent anything below its log line, so the parts stay apart unless they make a line of Kafka's. */
   release(): string {
-    const text = this.held + '\n'.repeat(this.lineFeeds);
-    this.held = '';
-    this.lineFeeds = 0;
-    return text;
+    const { whole } = this;
+    const parts = this.held.splice(0);
+    this.whole = '';
+    if (parts.length > 1 && (hasMessage(whole) || endsWithLogger(whole)))
+      return whole + '\n'.repeat(parts.length);
+    return parts.map((part) => `${part}\n`).join('');
   }
 }
 
@@ -55,9 +58,10 @@ export class IndentedLines {
 function joined(line: string, next: string): string | null {
   if (indentOf(next) <= indentOf(line)) return null;
   const [start, rest] = [line.trimEnd(), unquoted(next).trim()];
-  const isWhole = /^\{.*\}$/.test(start) || isToolLine(start) || LOGGER.test(start.slice(-300));
+  const isWhole = /^\{.*\}$/.test(start) || isToolLine(start) || endsWithLogger(start);
   if (isWhole || rest === '') return null;
   if (PRINTED.test(rest) || isToolLine(rest) || hasPrefix(rest)) return null;
+  if (hasMessage(start) && hasMessage(rest)) return null;
   // People often leave out the time and the level.
   if (!hasPrefix(start) && (hasMessage(rest) || !hasMessage(`${start} ${rest}`))) return null;
   const seam = start.slice(-2) + '\n' + rest.slice(0, 2);
@@ -68,6 +72,10 @@ function joined(line: string, next: string): string | null {
 
 function hasPrefix(line: string): boolean {
   return PREFIX.test(line.slice(0, 300));
+}
+
+function endsWithLogger(line: string): boolean {
+  return LOGGER.test(line.slice(-300));
 }
 
 function indentOf(line: string): number {
