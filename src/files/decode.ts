@@ -5,7 +5,7 @@ import t from '#texts/files';
 /**
  * Bytes that Western text in Windows-1252 does not have: a UTF-8 sequence, an unassigned byte, or four non-ASCII bytes
  * in a row, as in GBK or Windows-1251. Excel saves a CSV file in such an encoding, and a detector cannot replace this
- * pattern: in a short file, chardet takes “Zoë” for ISO 8859-2, and Chinese names for a European encoding.
+ * pattern: in a short file, chardet takes “Zoë” for ISO 8859-2, and names in GBK for a European encoding.
  */
 const NOT_WINDOWS_1252 =
   /[\xc2-\xdd][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\x81\x8d\x8f\x90\x9d]|[\x80-\xff]{4}/;

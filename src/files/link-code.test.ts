@@ -16,7 +16,9 @@ test('a code that is incomplete, damaged or of another kind is rejected with the
   const refused = (reason: string): unknown =>
     expect.objectContaining({ field: 'link', reason: expect.stringContaining(reason) as string });
   await expect(textOfCode(code.slice(0, -12))).rejects.toEqual(refused('incomplete'));
-  await expect(textOfCode(`${code.slice(0, 6)}!`)).rejects.toEqual(refused('invalid characters'));
+  await expect(textOfCode(`${code.slice(0, 6)}!`)).rejects.toEqual(
+    refused('incomplete or damaged'),
+  );
   await expect(textOfCode('y.abc')).rejects.toEqual(refused('starts with “y.”'));
   await expect(textOfCode('z.AAAA')).rejects.toEqual(refused('cannot be decompressed'));
 });

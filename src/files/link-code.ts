@@ -59,7 +59,7 @@ function bytesOf(code: string): Uint8Array<ArrayBuffer> {
   try {
     return fromBase64any(code);
   } catch {
-    throw new InputError('link', t().invalidCharacters);
+    throw new InputError('link', t().damaged);
   }
 }
 
