@@ -4,7 +4,7 @@
 //       from 1,2,3 to 1,2. (kafka.cluster.Partition)
 import { hasMessage } from './damage';
 import { LINES_EXAMINED } from './line-ends';
-import { isToolLine, unquoted } from './wrapped-rows';
+import { isToolLine, LONGEST, unquoted } from './wrapped-rows';
 
 const LEVEL = String.raw`\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b`;
 /** A time with a level, a time whose level is on the next line, or a record of kafka-dump-log.sh. */
@@ -56,7 +56,7 @@ export class IndentedLines {
 
 /** The two lines as one, or null if `next` does not continue a log line. */
 function joined(line: string, next: string): string | null {
-  if (indentOf(next) <= indentOf(line)) return null;
+  if (line.length + next.length > LONGEST || indentOf(next) <= indentOf(line)) return null;
   const [start, rest] = [line.trimEnd(), unquoted(next).trim()];
   const isWhole = /^\{.*\}$/.test(start) || isToolLine(start) || endsWithLogger(start);
   if (isWhole || rest === '') return null;

@@ -29,7 +29,8 @@ const WHOLE_WORDS = new RegExp(
 );
 const ROW_START = /Partition:|partition \d+, /;
 const HEADER = /TopicId:|PartitionCount:/;
-const LONGEST = 4000;
+/** No line is joined beyond this many characters. */
+export const LONGEST = 4000;
 
 export function isToolLine(text: string): boolean {
   return text.includes('Topic:') || text.includes(', leader ');
