@@ -33,6 +33,8 @@ export default defineConfig(
           parserOptions: { projectService: true, extraFileExtensions: ['.svelte'] },
         },
         rules: {
+          // This rule is slow, and the source has no enums.
+          '@typescript-eslint/no-unsafe-enum-assignment': 'off',
           // Offsets, epochs and coordinates are written into texts everywhere.
           '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
         },
