@@ -80,8 +80,9 @@ export class CsvTable {
     const { prefix, separator } = this.columns;
     const text = line.startsWith(prefix) ? line.slice(prefix.length) : line;
     const plain = { text, lineNumber, time: null };
-    const isOpen = endsInQuotedCell(text, separator);
-    const row = isOpen ? null : this.rowOf(text, lineNumber);
+    const cells = cellsIfClosed(text, separator);
+    const isOpen = cells === null;
+    const row = isOpen ? null : this.rowOf(text, cells, lineNumber);
     // A whole row with a time shows that the row before it was cut off.
     if (this.open.length > 0 && (row?.time ?? null) !== null) this.closeRow();
     if (this.open.length > 0 || isOpen) this.continueRow(plain);
@@ -98,7 +99,7 @@ export class CsvTable {
 
   private continueRow(line: Row): void {
     const closes =
-      this.open.length > 0 && !endsInQuotedCell(`"${line.text}`, this.columns.separator);
+      this.open.length > 0 && cellsIfClosed(`"${line.text}`, this.columns.separator) !== null;
     this.open.push(line);
     this.openCharacters += line.text.length + 1;
     if (closes || this.openCharacters > LIMITS.lineCharacters) this.closeRow();
@@ -109,14 +110,14 @@ export class CsvTable {
     this.open = [];
     this.openCharacters = 0;
     const text = lines.map((line) => line.text).join('\n');
-    const row = this.rowOf(text, lines[0]?.lineNumber ?? 0);
+    const [cells = []] = rowsOf(text, this.columns.separator);
+    const row = this.rowOf(text, cells, lines[0]?.lineNumber ?? 0);
     if (row === null) this.strays = this.strays.concat(lines);
     else this.add(row);
   }
 
-  private rowOf(line: string, lineNumber: number): Row | null {
+  private rowOf(line: string, cells: readonly string[], lineNumber: number): Row | null {
     const { columns } = this;
-    const [cells = []] = rowsOf(line, columns.separator);
     if (cells.length !== columns.count) return null;
     if (columns.separator === ',' && PLAIN_LOG_LINE.test(line)) return null;
     const text = cells[columns.text] ?? '';
@@ -157,10 +158,11 @@ function timeOfRow({ text, time }: Row): number | null {
 
 function rowsOf(text: string, separator: string): string[][] {
   // People type a space after a separator, but a quote opens a cell only directly after one.
-  return dsvFormat(separator).parseRows(text.replaceAll(/(?<=[,;\t]) (?="[^"])/g, ''));
+  return dsvFormat(separator).parseRows(text.replaceAll(/([,;\t]) (?="[^"])/g, '$1'));
 }
 
-/** Whether a further line would belong to the same row. */
-function endsInQuotedCell(line: string, separator: string): boolean {
-  return rowsOf(`${line}\nnext`, separator).length === 1;
+/** Null if the line ends inside a quoted cell, so that a further line belongs to the same row. */
+function cellsIfClosed(line: string, separator: string): string[] | null {
+  const [cells = [], next] = rowsOf(`${line}\nnext`, separator);
+  return next === undefined ? null : cells;
 }
