@@ -128,9 +128,11 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
       });
     });
 
-    it('has steps with different labels, and no empty text', () => {
+    it('has steps with different labels and names, and no empty text', () => {
       const labels = steps.map(({ step }) => step.label);
       expect(new Set(labels).size).toBe(labels.length);
+      const names = steps.map(({ step }) => step.name ?? '');
+      expect(names).toEqual([...new Set(names)].filter((name) => name !== ''));
       expect(labels).toContain(scenario.opensAt);
       expect(labels.indexOf(scenario.opensAt) === 0).toBe(
         ['The course', 'Overview'].includes(scenario.chapter),
