@@ -1,6 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { dirname, extname, join } from 'node:path';
+import { contentType } from 'mime-types';
 import type { Plugin, Rolldown } from 'vite';
 import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '#site/document';
 import { RENDERED_FOLDERS } from './site-paths.ts';
@@ -144,16 +145,6 @@ export function siteAfterwards(securityPolicy: string): Plugin {
   };
 }
 
-/** The types of the files that the renderer makes. They are only in memory, where a static server cannot find them. */
-const CONTENT_TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.css': 'text/css; charset=utf-8',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-  '.woff2': 'font/woff2',
-};
-
 /** The development server renders the articles when one is first opened, and again after a change. */
 export function siteOnRequest(): Plugin {
   return {
@@ -175,7 +166,7 @@ export function siteOnRequest(): Plugin {
           filesOf(result, { url: null, securityPolicy: null, application }),
         );
         files.then((all) => {
-          const type = CONTENT_TYPES[extname(path)] ?? 'application/octet-stream';
+          const type = contentType(extname(path)) || 'application/octet-stream';
           if (!all.has(path)) next();
           else response.setHeader('Content-Type', type).end(all.get(path));
         }, next);

@@ -486,7 +486,7 @@ export type SkipReason =
   | 'unsupportedArchive'
   /** A zip or tar file in a bundle, or a gzip file in a gzip file. */
   | 'nestedArchive'
-  /** A zip file from a pipe or a gzip file that is larger than `LIMITS.heldBundleBytes`. */
+  /** A zip file from a pipe or a gzip file that is larger than `LIMITS.heldZipBytes`. */
   | 'largeZipStream'
   /** A member of a zip file that needs a password. */
   | 'encrypted'

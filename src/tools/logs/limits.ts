@@ -20,9 +20,11 @@ export const LIMITS = {
   bundleEntries: 20_000,
   /**
    * Bytes of a tar file's members that wait to be read in the order of their names. Beyond that, the order can change
-   * which of two undated settings counts. It is also the largest zip file that is read from a pipe or a gzip file.
+   * which of two undated settings counts.
    */
   heldBundleBytes: 64 * MB,
+  /** Bytes of a zip file that comes from a pipe or a gzip file. It is held in memory, since it lists its members at its end. */
+  heldZipBytes: 1000 * MB,
   /** Lines that say something about a partition. */
   observations: 2_000_000,
   /**

@@ -18,6 +18,7 @@ async function read(bytes: Uint8Array, size = 1 << 16, order?: OutputOrder) {
   // The buffer is reused, as on the command line.
   const buffer = new Uint8Array(size);
   let bytesRead = 0;
+  let bytesSought = 0;
   function* chunks() {
     while (bytesRead < bytes.length) {
       const chunk = bytes.subarray(bytesRead, (bytesRead += size));
@@ -28,7 +29,8 @@ async function read(bytes: Uint8Array, size = 1 << 16, order?: OutputOrder) {
   const seekable = {
     size: bytes.length,
     read(at: number, length: number) {
-      bytesRead += length;
+      // zip.js searches for the directory in the last 64 KiB.
+      if (at < bytes.length - 66_000) bytesSought += length;
       return Promise.resolve(new Uint8Array(bytes.subarray(at, at + length)));
     },
   };
@@ -37,6 +39,7 @@ async function read(bytes: Uint8Array, size = 1 << 16, order?: OutputOrder) {
   return {
     evidence,
     bytesRead,
+    bytesSought,
     hasBundle: reading.hasBundle,
     topics: evidence.partitions.map(({ topic }) => topic).join(),
     names: evidence.partitions.map(({ lastOutput }) => lastOutput?.source?.file),
@@ -138,15 +141,16 @@ describe.each(FORMATS)('a %s file', (_, pack) => {
 
 test.each(FORMATS.filter(([name]) => /^(?:zip|streamed zip|tar.gz)$/.test(name)))(
   'a %s bomb is rejected without reading the rest',
-  async (name, pack) => {
+  async (_, pack) => {
     Object.assign(LIMITS, { expansion: [{ bytes: 100_000, factor: 20 }] });
     const noise = Array.from({ length: 20_000 }, (_, at) => Math.sin(at)).join();
     const bomb = { name: 'large', data: Buffer.alloc(1_000_000) };
     const bytes = pack([OUTPUT, bomb, { name: 'noise', data: noise }, OTHER]);
-    const { topics, skipped, bytesRead } = await read(bytes, 8192);
+    const { topics, skipped, bytesRead, bytesSought } = await read(bytes, 8192);
     expect(topics).toBe('t');
-    // A zip file's directory is searched for in its last 64 KiB.
-    expect(bytesRead).toBeLessThanOrEqual(name === 'tar.gz' ? 8192 : 80_000);
+    expect(bytes.length).toBeGreaterThan(150_000);
+    expect(bytesRead).toBeLessThanOrEqual(8192);
+    expect(bytesSought).toBeLessThanOrEqual(8192);
     expect(skipped).toContain('b expandsTooFar');
   },
 );
@@ -211,14 +215,19 @@ test('a zip file that cannot be read at any position must fit into memory', asyn
     ['a.zip.gz', gzipSync(bytes)],
   ];
   for (const input of inputs) {
-    Object.assign(LIMITS, { heldBundleBytes: bytes.length });
+    Object.assign(LIMITS, { heldZipBytes: bytes.length });
     expect(await evidenceOf(input)).toMatchObject({ partitionCount: 1, skipped: [] });
-    Object.assign(LIMITS, { heldBundleBytes: bytes.length - 1 });
+    Object.assign(LIMITS, { heldZipBytes: bytes.length - 1 });
     expect(await evidenceOf(input)).toMatchObject({
       skipped: [{ reason: 'largeZipStream' }],
       doubts: [{ kind: 'unreadInput' }],
     });
   }
+});
+
+test('a zip file of 70 MB is read from a pipe', async () => {
+  const bytes = zipOf([{ name: 'a.index', data: Buffer.alloc(70e6) }, OUTPUT], { method: 0 });
+  expect(await evidenceOf(['pipe', bytes])).toMatchObject({ partitionCount: 1, doubts: [] });
 });
 
 test('a zip file that vanishes is not called damaged', async () => {

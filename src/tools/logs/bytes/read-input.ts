@@ -159,7 +159,7 @@ async function inMemory(chunks: Chunks): Promise<Seekable | null> {
   const parts: Uint8Array[] = [];
   let size = 0;
   for await (const chunk of chunks) {
-    if ((size += chunk.length) > LIMITS.heldBundleBytes) return null;
+    if ((size += chunk.length) > LIMITS.heldZipBytes) return null;
     parts.push(new Uint8Array(chunk));
   }
   const bytes = concatenate(parts);

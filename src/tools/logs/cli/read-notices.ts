@@ -24,7 +24,7 @@ const SKIPPED: Readonly<Record<SkipReason, (files: string) => string>> = {
   nestedArchive: (files) =>
     `Skipped ${files}: an archive inside an archive is not read. Unpack the outer one, and read the result.`,
   largeZipStream: (files) =>
-    `Skipped ${files}: a zip file of more than ${count(LIMITS.heldBundleBytes / 1e6)} MB cannot be read from a pipe or a gzip file. Save the zip file, and name it.`,
+    `Skipped ${files}: a zip file of more than ${count(LIMITS.heldZipBytes / 1e6)} MB cannot be read from a pipe or a gzip file. Save the zip file, and name it.`,
   encrypted: (files) =>
     `Skipped encrypted data in ${files}. Unpack the zip file with its password, and read the folder.`,
   unsupportedMethod: (files) =>
