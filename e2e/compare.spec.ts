@@ -103,7 +103,7 @@ test('two runs are compared, played and shown on a phone @rest', async ({ simula
 test('a comparison opens from a run and from the chapter', async ({ simulator, page }) => {
   await test.step('a run is compared with another setting from its menu', async () => {
     await simulator.open('#/kafka/slow-follower/3');
-    await simulator.more('Compare with…');
+    await simulator.more('What if…');
     const form = page.getByRole('form', { name: 'Another setting' });
     await form.getByRole('combobox').first().selectOption('replica.lag.time.max.ms');
     await form.getByLabel('New value').fill('soon');
@@ -114,7 +114,7 @@ test('a comparison opens from a run and from the chapter', async ({ simulator, p
     await form.getByLabel('New value').fill('5000');
     await page.keyboard.press('Enter');
     await expect(partsOf(page).caption).toContainText(
-      'The ISR is {1, 2, 3} in run A, but {1, 2} in run B.',
+      'The ISR is {1, 2, 3} with replica.lag.time.max.ms=10000, but {1, 2} with replica.lag.time.max.ms=5000.',
     );
     await expect(page).toHaveURL(/#\/compare\/slow-follower~replicaLagTimeMaxMs=5000$/);
     await goBack(page);
@@ -136,7 +136,7 @@ test('a comparison opens from a run and from the chapter', async ({ simulator, p
       buffer: Buffer.from(JSON.stringify(run)),
     });
     await page.getByRole('button', { name: 'Settings', exact: true }).click();
-    await page.getByRole('menuitem', { name: 'Replay the same faults with' }).click();
+    await page.getByRole('menuitem', { name: 'What if…' }).click();
     await page.getByRole('menuitem', { name: 'acks=1', exact: true }).click();
     const { sides, caption } = partsOf(page);
     await expect(sides.getByTestId('summary')).toHaveCount(2);

@@ -38,7 +38,7 @@ test('the example plays, and is reproduced in the sandbox, where an event shows 
     await violationsInBothThemes(page, { within: '[data-testid="reproduction-notice"]' }),
   ).toEqual([]);
   await page.getByRole('button', { name: 'Settings', exact: true }).click();
-  await expect(page.getByRole('menuitem', { name: 'Replay the same faults with' })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: 'What if…' })).toBeVisible();
   await page.keyboard.press('Escape');
 
   await simulator.tab('Events');

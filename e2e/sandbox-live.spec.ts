@@ -28,7 +28,7 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   await expect(
     simulator.stage.getByRole('button', { name: /^Record/, pressed: true }),
   ).toBeInViewport();
-  await expect(debrief).toContainText('With acks=all, the same faults lose nothing.');
+  await expect(debrief).toContainText('1 record was lost with acks=1, against 0 with acks=all.');
   expect(await violationsInBothThemes(page, { within: '[data-testid="debrief"]' })).toEqual([]);
 
   await test.step('a cause leads to its moment, and the count opens the debrief again', async () => {
@@ -50,6 +50,9 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
     await score(/^Lost 1 Why\?$/).click();
   });
 
-  await button('Compare with acks=all').click();
+  await button('What if acks=all?').click();
+  await expect(page.getByTestId('verdict')).toContainText(
+    '1 record was lost with acks=1, against 0 with acks=all.',
+  );
   await expect(page.getByTestId('summary')).toHaveText([/1 of them lost/, /0 of them lost/]);
 });

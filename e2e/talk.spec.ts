@@ -28,9 +28,7 @@ test('with one screen, a what-if ends on its causes, and no way out leaves it on
   await expect(page.getByTestId('lead')).toHaveText('What if broker 4 crashes?');
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Why', exact: true }).click();
-  await expect(page.getByTestId('slide')).toContainText(
-    /ISR has 1 member.*Broker 4 leaves the ISR/,
-  );
+  await expect(page.getByTestId('slide')).toContainText(/no leader.*broker 4 has crashed/);
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(step);
 

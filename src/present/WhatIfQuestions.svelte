@@ -19,7 +19,7 @@
   const { presentation, run, frame, subject }: Props = $props();
   const { view } = $derived(frame);
   const leader = $derived(frame.cluster === undefined ? view.partition.leader : null);
-  const settings = $derived(run.otherSettings ?? []);
+  const settings = $derived(run.otherSettings?.map(({ label }) => label) ?? []);
 
   type Target = AskedFault['target'] | 'settings';
   const targets = $derived(

@@ -327,7 +327,7 @@ test('a what-if plays to its outcome and its causes in both windows, and then th
 
   presentation.ask({ fault: 'crash', target: 2 });
   await arrived();
-  expect(presentation.spoken).toMatch(/^No write has succeeded[^]*min.insync.replicas is 2/);
+  expect(presentation.spoken).toMatch(/^Writes paused for at least[^]*min.insync.replicas is 2/);
   // No press waits for the one before it.
   presentation.navigation.steps.forEach(() => {
     presentation.go(1);
@@ -361,8 +361,11 @@ test('a question on a slide is about the lesson before it, which both windows na
   const step = presentation.seenSteps[0] ?? expect.unreachable();
   const subject = await subjectOf(step, presentation.lookahead, session);
   for (const [whatIf, answer] of [
-    [{ setting: 'min.insync.replicas=1' }, /“d” was acknowledged[^]*rejected/],
-    [{ fault: 'shutdown', target: 1 }, /^Nothing was lost/],
+    [
+      { setting: 'min.insync.replicas=1' },
+      /^1 record ended with an error with min.insync.replicas=2, against 0/,
+    ],
+    [{ fault: 'shutdown', target: 1 }, /^No new write was lost/],
   ] as const) {
     presentation.ask(whatIf, subject);
     await arrived();

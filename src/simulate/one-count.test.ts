@@ -13,6 +13,8 @@ import { anyPlainCluster } from '#models/kafka/testing/walk-clusters';
 import { harmfulWalk } from '#models/kafka/testing/walk-losses';
 import { openTrack } from '#models/load';
 import { sampled } from '#testing/sweep';
+import { compareRuns } from '#worker/compare/compare-runs';
+import { namesByTitle } from '#worker/compare/run-names';
 import { DebriefCase } from '#worker/debrief/debrief-case';
 import { headlineOfOutcome } from '#worker/debrief/headline';
 import { outcomesOf } from '#worker/debrief/outcomes';
@@ -105,17 +107,34 @@ test.each(sampled(seeds(200), 8))('a what-if at the end of walk %i', async (seed
   });
   const copy = () => track.upTo(track.commands.length);
   const played = finish(playOut(copy(), faults[seed % faults.length] ?? []));
-  const { outcome } = answerOf(played, finish(playOut(copy(), [])));
-  const [before, after] = [fatesFromLogs(track), fatesFromLogs(played.track)];
-  const newlyLost = after.lost.filter((value) => !before.lost.includes(value));
-  const first = defined(outcome.split(/(?<=\.) /)[0]);
-  for (const kind of KINDS.filter((each) => WORDS[each].headline.test(first))) {
-    expect(after[kind]).toEqual(expect.arrayContaining(namesIn(first)));
-    expect(countIn(first)).toBeLessThanOrEqual(after[kind].length);
+  const without = finish(playOut(copy(), [])).track;
+  const { notes } = answerOf({
+    ...played,
+    comparison: compareRuns([without, played.track]),
+    names: () => namesByTitle(['without', 'with']),
+    hidesComparison: false,
+    caveats: () => [],
+  });
+  const [before, after, otherwise] = [track, played.track, without].map(fatesFromLogs);
+  if (!before || !after || !otherwise) throw new Error('a run has no fates');
+  const said = notes.map((note) => note.replaceAll(/[\u2066-\u2069]/g, ''));
+  const kinds = ['lost', 'vanished', 'duplicated', 'reordered'] as const;
+  const differing = kinds.filter((kind) => after[kind].length !== otherwise[kind].length);
+  for (const kind of kinds) {
+    const words = kind === 'vanished' ? 'left on no broker' : kind;
+    const pattern = new RegExp(`(\\d+) [a-z ]+ ${words} in “(with|without)”, against (\\d+)`);
+    const at = said.findIndex((note) => pattern.test(note));
+    const [, more, run, less] = pattern.exec(said[at] ?? '') ?? [];
+    const counts = (run === 'with' ? [more, less] : [less, more]).map(Number);
+    if (differing.includes(kind))
+      expect(counts).toEqual([after[kind].length, otherwise[kind].length]);
+    else expect(at).toBe(-1);
+    if (kind === differing[0]) expect(at).toBe(0);
   }
-  if (newlyLost.length > 0) expect(first).toMatch(WORDS.lost.headline);
-  if (/Nothing was lost|No acknowledged record was lost/.test(outcome))
-    expect([...after.lost, ...after.vanished]).toEqual([]);
+  if (said.some((note) => note.startsWith('No new write was lost')))
+    expect([...before.lost, ...before.vanished]).toEqual(
+      expect.arrayContaining([...after.lost, ...after.vanished]),
+    );
 });
 
 const anyTrial = fc.record({

@@ -8,7 +8,7 @@ import type {
 } from '#worker/protocol/index';
 import type { Session } from '#app/run/session.svelte.ts';
 import { ComparedMoments } from '#app/features/compare/compared-moments';
-import { captionAt, stopsOf } from '#app/features/compare/layout/caption';
+import { captionAt, stopsOf, verdictText } from '#app/features/compare/layout/caption';
 import { closingLink } from './closing-link';
 import type { VideoScript } from './layout/script';
 import { IMPORTANCE } from '#engine/importance';
@@ -56,13 +56,13 @@ export async function scriptOfComparison(
   }
   return {
     ...closingLink('id' in source ? `#/${source.kind}/${source.id}` : undefined),
-    // The summary tells the outcome, so it waits for the closing card.
-    problem: '',
+    // An authored summary gives the story away, so it waits for the closing card.
+    problem: info.verdict?.harm[0] ?? '',
     scenario: {
       id: comparisonFileName(source),
       number: '',
       title: info.title,
-      summary: info.kip?.summary ?? captionAt(info, info.opensAt).text,
+      summary: verdictText(info) ?? info.kip?.summary ?? captionAt(info, info.opensAt).text,
     },
     modelTitle: series(info.sides.map(({ name }) => name)),
     frames,
@@ -79,7 +79,8 @@ function stepsOf(info: ComparisonInfo, frames: readonly FrameSentence[]): readon
   return [...new Set(ends)]
     .sort((a, b) => a - b)
     .map((frame, step, all) => {
-      const { lead, text } = captionAt(info, frame);
+      const { lead, text: caption } = captionAt(info, frame);
+      const text = (frame === info.instants - 1 ? verdictText(info) : null) ?? caption;
       return {
         label: String(frame),
         name: lead || text,

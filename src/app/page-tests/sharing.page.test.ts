@@ -34,7 +34,7 @@ test('a branch is embedded and compared in an empty profile', async () => {
   await click(button(/^Embed/, dialog()));
   const [, source = ''] = /src="(.*)"/.exec(await valueOf(field('Embed code'))) ?? [];
   await cancelDialog();
-  await more('Compare with…');
+  await more('What if…');
   await button('Compare', dialog());
   await click([...(await dialog()).querySelectorAll('button')].at(-1) ?? 'a button');
   await find('compare');

@@ -79,7 +79,7 @@
       ? [{ name: t().runUntil, key: 'u', perform: commands.runUntil.bind(null, null) }]
       : []),
     { name: t().branchHere, key: 'b', perform: commands.branch },
-    { name: t().compareWith, perform: dialogs.open.bind(null, { kind: 'compare' }) },
+    { name: t().whatIf, perform: dialogs.open.bind(null, { kind: 'compare' }) },
     { name: editActionName(context.session.run), perform: () => void startEditing(context) },
     { name: common().legend, perform: dialogs.open.bind(null, { kind: 'marks' }) },
     { name: t().tour, perform: ontour },

@@ -35,6 +35,15 @@ export type Difference =
 /** A log's content at one offset. A missing record is `truncated` only if the other run has not truncated there too. */
 type LogEntry = { readonly value: RecordValue } | 'truncated' | 'nothing';
 
+/** The harm to records that a difference is about; null for any other difference. */
+export function harmOf(difference: Difference): Exclude<ComparedCount, 'acknowledged'> | null {
+  if (difference.kind === 'produce')
+    return difference.sides.some((side) => side?.status === 'lost') ? 'lost' : null;
+  return difference.kind === 'score' && difference.count !== 'acknowledged'
+    ? difference.count
+    : null;
+}
+
 /**
  * The difference between two facts with the same key. Null if they cannot be compared, such as the log of a broker that one run
  * lacks.

@@ -1,7 +1,7 @@
 import type { TrackHandle } from '../track-handle';
 import { mapPair, type Instant, type Pair } from './axis';
 import { ClusterFactReader } from './cluster-facts';
-import { differenceOf, type Difference } from './difference';
+import { differenceOf, harmOf, type Difference } from './difference';
 import { FactReader, type Fact } from './facts';
 
 /** The differences that first appear at one instant, the most important first. */
@@ -19,7 +19,7 @@ export interface Divergence {
 /** A run that reaches the other's value within this much cluster time differs only in timing. */
 const TIMING_NOISE_MS = 1_000;
 
-/** The order in which simultaneous differences are listed, with causes before their effects. */
+/** The order in which simultaneous differences are listed after any harm to records, with causes before their effects. */
 const PRIORITY: readonly Difference['kind'][] = [
   'health',
   'leader',
@@ -58,7 +58,10 @@ export function* findingDifferences(
   focus?: Difference['kind'],
 ): Generator<number, Divergence> {
   const finder = new DifferenceFinder(tracks, instants);
-  const rank = ({ kind }: Difference): number => (kind === focus ? -1 : PRIORITY.indexOf(kind));
+  const rank = (difference: Difference): number => {
+    if (difference.kind === focus) return -2;
+    return harmOf(difference) === null ? PRIORITY.indexOf(difference.kind) : -1;
+  };
   const stops: { at: number; differences: [Difference, ...Difference[]] }[] = [];
   let lastOutcomes = '';
   for (const { at, facts } of yield* finder.find()) {

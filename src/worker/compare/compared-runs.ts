@@ -18,18 +18,17 @@ import { modelPairs, type StepLabel } from '#content/comparisons/model-pairs';
 import modelDifferences from '#texts/model-differences';
 import { differenceId, differenceTexts } from '#content/comparisons/model-differences';
 import { loadModel, openTrack } from '#models/load';
-import { changeNames } from './change-names';
+import { withProgress } from '../tasks/long-task';
 import { withLastPause } from './last-pause';
+import { namesBySetting, namesByTitle, productName, type RunName } from './run-names';
 import { findRun } from '../runs/find-run';
 import { replayLink } from '../links/read-link';
 import t from '#texts/comparisons';
 import type { ComparisonInfo, ComparisonSource, SettingChanges } from '../protocol';
 import { UnusableRun } from '../storage/store-problem';
 import type { RunContext } from '../runs/run-context';
-import { runCommands } from '../runs/run-commands';
-import { vary } from '../vary';
 import { namesMessage } from '../vary/faults';
-import { startVaried } from '../vary/replay-varied';
+import { replayWith } from '../vary/replay-varied';
 import { cannotCompare } from '../vary/settings';
 import { isolate } from '#i18n/user-text';
 import worker from '#texts/worker';
@@ -38,7 +37,7 @@ type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs' | 'loader'>;
 
 interface ComparedTexts {
   readonly title: string;
-  readonly names: Pair<string>;
+  readonly names: Pair<RunName>;
   readonly outcomes?: Pair<string>;
   readonly steps?: ComparisonInfo['steps'];
 }
@@ -80,7 +79,7 @@ async function twoVersions({ scenarios }: Context, id: string): Promise<Compared
     instants: alignByTime(tracks),
     texts: () => ({
       title: kip.title,
-      names: mapPair(sides, ({ name }) => name.replace(/\d/, 'Kafka $&')),
+      names: mapPair(sides, ({ name }) => productName(name.replace(/\d/, 'Kafka $&'))),
       outcomes: mapPair(sides, ({ outcome }) => outcome),
     }),
     internals: (await scenarios.find(kip.scenarioId))?.internals ?? [],
@@ -112,7 +111,7 @@ async function twoModels(id: string): Promise<ComparedRuns> {
     const { title, miniKafka, kafka } = differenceTexts(pair.difference);
     return {
       title,
-      names: ['MiniKafka', 'Kafka'],
+      names: [productName('MiniKafka'), productName('Kafka')],
       outcomes: [miniKafka, kafka],
       steps: ends.map(({ label }, index) => ({
         label,
@@ -131,7 +130,10 @@ async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRun
   return {
     tracks,
     instants: alignByTime(tracks),
-    texts: () => ({ title: t().twoRuns(a.title(), b.title()), names: [a.title(), b.title()] }),
+    texts: () => ({
+      title: t().twoRuns(a.title(), b.title()),
+      names: namesByTitle([a.title(), b.title()]),
+    }),
     internals: a.internals,
     differsFromLink: a.isDifferent || b.isDifferent,
   };
@@ -143,19 +145,17 @@ async function twoConfigurations(
   changes: SettingChanges,
 ): Promise<ComparedRuns> {
   const { run, track, title, internals, isDifferent } = await comparedRun(context, id);
-  const varied = vary(track, [{ kind: 'settings', changes }], { checksMessages: true });
-  const { track: changed, rest } = startVaried(await loadModel(run.modelId), track, varied);
-  await runCommands(changed, rest, {
-    activity: worker().replaying(isolate(run.title)),
-    pathOf: (index) => `commands[${index}]`,
-  });
+  const changed = await withProgress(
+    replayWith(await loadModel(run.modelId), track, changes, { checksMessages: true }),
+    worker().replaying(isolate(run.title)),
+  );
   const tracks = withLastPause([track, changed]);
   return {
     tracks,
     instants: alignByTime(tracks),
     texts() {
-      const names = changeNames(track, changes);
-      return { title: t().changedRun(title(), names[1]), names };
+      const names = namesBySetting(tracks, changes);
+      return { title: t().changedRun(title(), names[1].name), names };
     },
     internals,
     differsFromLink: isDifferent,

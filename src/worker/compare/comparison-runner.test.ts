@@ -143,7 +143,9 @@ describe('any run', () => {
       'replica.lag.time.max.ms=10000',
       'replica.lag.time.max.ms=5000',
     ]);
-    expect(sentences[0]).toBe('The ISR is {1, 2, 3} in run A, but {1, 2} in run B.');
+    expect(sentences[0]).toBe(
+      'The ISR is {1, 2, 3} with replica.lag.time.max.ms=10000, but {1, 2} with replica.lag.time.max.ms=5000.',
+    );
   });
 
   test('is compared with another version', async () => {
@@ -166,7 +168,9 @@ describe('any run', () => {
     });
     const { run } = await own.ask({ type: 'openScenario', scenarioId: 'slow-follower', at: 0 });
     const { sentences } = await open(sourceOfHash(comparisonHash(run, crashed.run.runId)), own);
-    expect(sentences).toContain('The leader is broker 1 in run A, but broker 2 in run B.');
+    expect(sentences).toContainEqual(
+      expect.stringMatching(/^The leader is broker 1 in “.+”, but broker 2 in “.*Branch 1.*”\.$/),
+    );
     expect((await own.ask({ type: 'catalogue' })).catalogue.runs).toHaveLength(1);
     expect((await own.ask({ type: 'frames', from: 0, to: 400, columns: 8 })).frames).toHaveLength(
       run.frames,
@@ -199,7 +203,9 @@ describe('any run', () => {
     expect(sides.map(({ name }) => name)).toEqual(['acks=all', 'acks=1']);
     expect(sides[0].scoreboard?.lost).toBe(0);
     expect(sides[1].scoreboard?.lost).toBeGreaterThan(0);
-    expect(sentences[0]).toBe('The number of successful writes is 0 in run A, but 1 in run B.');
+    expect(sentences[0]).toBe(
+      'The number of successful writes is 0 with acks=all, but 1 with acks=1.',
+    );
   });
 
   test.each([
@@ -225,7 +231,7 @@ describe('any run', () => {
 test('the acks of produce commands can be changed, and each side is named after its value', async () => {
   const { sides, differences } = await open(sourceOfHash('#/compare/slow-follower~acks=1'));
   // The scenario writes with both.
-  expect(sides.map(({ name }) => name)).toEqual(['acks=all/1', 'acks=1']);
+  expect(sides.map(({ name }) => name)).toEqual(['acks=all in part of the run', 'acks=1']);
   expect(differences).not.toEqual([]);
 });
 

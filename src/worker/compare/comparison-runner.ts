@@ -1,5 +1,6 @@
 import type { FrameIndex } from '#core/ids';
 import { mapPair, positionAt, type Pair } from '#engine/comparison/axis';
+import { harmOf } from '#engine/comparison/difference';
 import { findingDifferences, hasSeveralPartitions } from '#engine/comparison/differences';
 import { showsScoreboard } from '#core/scoreboard-of';
 import { finalScoreboard } from '#engine/partitions/totals';
@@ -7,6 +8,8 @@ import { sentenceAt } from '#engine/story/caption';
 import type { Comparison, ComparisonSummary } from '#lessons/comparison';
 import { comparisons, recordedComparisons } from '#content/comparisons/index';
 import { comparedRuns, type ComparedRuns } from './compared-runs';
+import { compareRuns, type RunComparison } from './compare-runs';
+import { verdictOf } from './verdict';
 import { frameData, summaryAt } from '../frames/frame-data';
 import type {
   ComparedFramesParams,
@@ -51,6 +54,7 @@ export class ComparisonRunner {
     const { runs } = current;
     const { tracks, instants, internals, kip } = runs;
     const { title, names, outcomes, steps = [] } = runs.texts();
+    const harms = outcomes === undefined ? compareRuns(tracks) : null;
     current.found ??= await withProgress(
       findingDifferences(tracks, instants, runs.focus),
       t().comparing,
@@ -58,9 +62,10 @@ export class ComparisonRunner {
     const { stops, opensAt } = current.found;
     const comparison: ComparisonInfo = {
       title,
+      verdict: harms && verdictOf(harms, names, tracks[0].partitionNames),
       sides: mapPair(tracks, ({ rows, end }, side) => ({
-        name: names[side],
-        isProduct: /^(Mini)?Kafka( [\d.]+)?$/.test(names[side]) && names[0] !== names[1],
+        name: names[side].name,
+        phrase: names[side].phrase,
         brokers: rows.brokers,
         outcome: outcomes?.[side] ?? null,
         scoreboard: showsScoreboard(end.view) ? finalScoreboard(tracks[side]) : null,
@@ -68,7 +73,7 @@ export class ComparisonRunner {
       })),
       instants: instants.length,
       isOfClusters: hasSeveralPartitions(tracks),
-      opensAt,
+      opensAt: (harms && firstStopOf(harms, stops)) ?? opensAt,
       differences: stops,
       steps,
       internals,
@@ -142,6 +147,12 @@ export class ComparisonRunner {
       this.current = { key, runs: await comparedRuns(this.context, source) };
     return this.current;
   }
+}
+
+/** The first instant at which the runs differ in their worst harm; null if that harm is not one of records. */
+function firstStopOf({ harms: [worst] }: RunComparison, stops: ComparisonInfo['differences']) {
+  const stop = stops.find(({ differences: [first] }) => worst && harmOf(first) === worst.kind);
+  return stop?.at ?? null;
 }
 
 function summaryOf(comparison: Comparison): ComparisonSummary {

@@ -171,7 +171,7 @@ describe('a loss', () => {
     `);
     expect([track.rows.kinds[frame], place]).toEqual(['RecordsLost', { broker: 1, offset: 4 }]);
     expect(await remedy()).toMatchObject({
-      effect: 'With acks=all, the same faults lose nothing.',
+      effect: expect.stringMatching(/^1 record was lost with acks=1.*, against 0 with acks=all\.$/),
       price: expect.stringContaining('each write waits for the slowest in-sync replica') as string,
     });
   });

@@ -6,21 +6,23 @@
  */
 import { isOfRecords } from '#core/harms';
 import type { Ms } from '#core/ids';
-import { LimitError } from '#core/model';
+import { InputError } from '#core/model';
 import { vanishedRecordsOf } from '#core/scoreboard-of';
+import type { Pair } from '#engine/comparison/axis';
 import { frameAt } from '#engine/frame-at-time';
 import { eachPartition } from '#engine/partitions/each-partition';
-import { finalScoreboard } from '#engine/partitions/totals';
 import type { TimelineModel } from '#engine/timeline-model';
 import type { TrackHandle } from '#engine/track-handle';
-import { paragraph, roundedDuration } from '#i18n/words';
-import t from '#texts/debrief-remedies';
+import { paragraph } from '#i18n/words';
+import { compareRuns, type RunComparison } from '../compare/compare-runs';
+import { withLastPause } from '../compare/last-pause';
+import { namesBySetting } from '../compare/run-names';
+import { verdictOf } from '../compare/verdict';
 import type { Remedy } from '../protocol';
 import { Rejection } from '../validation/rejection';
-import { CannotVary, vary } from '../vary';
-import { startVaried } from '../vary/replay-varied';
+import { replayWith } from '../vary/replay-varied';
 import type { Verdict } from './causes';
-import { counterpartsAmong, lengthOf, outcomesOf, overlap, type Outcome } from './outcomes';
+import { counterpartsAmong, lengthOf, outcomesOf, type Outcome } from './outcomes';
 import { asPart, play, type Work } from './replays';
 import { settingsToTry, type Setting } from './settings-to-try';
 
@@ -34,19 +36,18 @@ export interface Trial {
   readonly setting: Setting;
   /** The length of the outcome under the setting; null if the outcome is gone. */
   readonly ms: Ms | null;
-  /** The longest outcome of the same kind that is left, at another time or in another partition. */
-  readonly left: Outcome | undefined;
-  /** Whether the setting makes more writes fail, or makes writes pause for longer. */
-  readonly costsWrites: boolean;
-  readonly duplicates: boolean;
+  readonly replay: Replay;
 }
 
 /** The run, replayed under another setting. */
 interface Replay {
-  readonly track: TrackHandle;
-  /** The replay's outcomes at the time when the original run ends. `track` continues for `AFTERMATH_MS` after that. */
+  /** The run and its replay, as the page compares them. */
+  readonly tracks: Pair<TrackHandle>;
+  readonly comparison: RunComparison;
+  /** The replay's outcomes at the time when the original run ends. */
   readonly outcomes: readonly Outcome[];
-  readonly costsWrites: boolean;
+  /** The replay, continued for `AFTERMATH_MS`. */
+  readonly track: TrackHandle;
 }
 
 /** Searches remedies for the outcomes of one run, and replays it only once under each setting. */
@@ -83,22 +84,16 @@ export class RemedySearch {
   private *replayUnder({ changes }: Setting): Work<Replay | null> {
     const { model, run } = this;
     try {
-      const varied = vary(run, [{ kind: 'settings', changes }]);
-      const { track, rest } = startVaried(model, run, varied);
-      yield* play(track, rest);
+      const replayed = yield* replayWith(model, run, changes);
       // A producer whose settings conflict never starts, and that is no remedy.
-      if (track.rows.kinds.includes('ClientConfigRejected')) return null;
-      const replay = {
-        track,
-        outcomes: outcomesOf(track),
-        costsWrites: hasMoreDowntime(track, run),
-      };
+      if (replayed.rows.kinds.includes('ClientConfigRejected')) return null;
+      const tracks = withLastPause([run, replayed]);
+      const track = replayed.scratchFrom(replayed.commands.length);
       if (track.rows.capabilities.network)
         yield* play(track, [{ type: 'advanceClock', ms: AFTERMATH_MS }]);
-      return replay;
+      return { tracks, comparison: compareRuns(tracks), outcomes: outcomesOf(replayed), track };
     } catch (error) {
-      if (error instanceof Rejection || error instanceof LimitError || error instanceof CannotVary)
-        return null;
+      if (error instanceof Rejection || error instanceof InputError) return null;
       throw error;
     }
   }
@@ -107,10 +102,11 @@ export class RemedySearch {
 /** Judges a replay under another setting; null if the setting does not help. `fromMs` is the time of the first cause. */
 function trialOf(
   run: TrackHandle,
-  { track, outcomes, costsWrites }: Replay,
+  replay: Replay,
   setting: Setting,
   { outcome, fromMs }: { outcome: Outcome; fromMs: Ms },
 ): Trial | null {
+  const { track, outcomes, comparison } = replay;
   const counterparts = counterpartsAmong(outcomes, outcome);
   const ms = lengthOf(counterparts);
   const isWait = !outcome.harms.some(isOfRecords);
@@ -122,50 +118,36 @@ function trialOf(
     one.inPartition(outcome.partition).rows.leaders[frameAt(one, fromMs - 1)];
   const has = (kind: Outcome['kind']): boolean =>
     outcomesOf(track).some((one) => one.kind === kind && one.toMs >= fromMs);
-  const duplicates = has('duplicated');
   const vanishedIn = (one: TrackHandle): number =>
     eachPartition(one).flatMap(({ end }) => vanishedRecordsOf(end)).length;
   const doesHarm =
     has('lost') ||
     vanishedIn(track) > (outcome.kind === 'lost' ? 0 : vanishedIn(run)) ||
-    (duplicates && outcome.kind !== 'lost') ||
+    (has('duplicated') && outcome.kind !== 'lost') ||
     (!isWait && has(outcome.kind));
   if (!helps || doesHarm || leaderIn(track) !== leaderIn(run)) return null;
-  const [left] = outcomes
-    .filter((one) => one.kind === outcome.kind && !counterparts.includes(one))
-    .sort((one, other) => other.ms - one.ms);
-  return { setting, ms, left, costsWrites, duplicates };
+  return gainsIn(comparison, outcome).length > 0 ? { setting, ms, replay } : null;
 }
 
-function hasMoreDowntime(track: TrackHandle, original: TrackHandle): boolean {
-  const [now, before] = [finalScoreboard(track), finalScoreboard(original)];
-  return now.failed > before.failed || now.withoutWritesMs > before.withoutWritesMs + NOTICEABLE_MS;
+/** The differences in which the replay has less of the outcome's kind of harm, in the outcome's partition. */
+function gainsIn({ harms, price }: RunComparison, outcome: Outcome) {
+  return [...harms, ...price].filter(
+    ({ kind, partition, worse }) =>
+      worse === 0 &&
+      kind === outcome.kind &&
+      (partition ?? outcome.partition) === outcome.partition,
+  );
 }
 
-export function remedyOf(run: TrackHandle, outcome: Outcome, trial: Trial): Remedy {
-  const { setting, ms, left, costsWrites, duplicates } = trial;
-  const { label, changes, price } = setting;
-  const effect =
-    ms !== null
-      ? t().shortens(label, roundedDuration(ms), roundedDuration(outcome.ms))
-      : left === undefined && outcome.kind === 'lost'
-        ? t().losesNothing(label)
-        : t().avoids(label);
-  const elsewhere =
-    ms !== null ||
-    left === undefined ||
-    left.partition === outcome.partition ||
-    !overlap(left, outcome)
-      ? []
-      : [t().stillIn(run.partitionNames[left.partition] ?? '')];
-  return {
-    label,
-    changes,
-    effect: paragraph([effect, ...elsewhere]),
-    price: paragraph([
-      price(),
-      ...(costsWrites ? [t().costsWrites] : []),
-      ...(duplicates ? [t().duplicates] : []),
-    ]),
-  };
+/** The comparison, told from the outcome's point of view: what the setting gains there, and all that it makes worse. */
+export function remedyOf(run: TrackHandle, outcome: Outcome, { setting, replay }: Trial): Remedy {
+  const { label, changes } = setting;
+  const { tracks, comparison } = replay;
+  const costs = [...comparison.harms, ...comparison.price].filter(({ worse }) => worse === 1);
+  const { harm, price } = verdictOf(
+    { harms: gainsIn(comparison, outcome), price: costs, lostInBoth: 0 },
+    namesBySetting(tracks, changes),
+    run.partitionNames,
+  );
+  return { label, changes, effect: paragraph(harm), price: paragraph(price) };
 }

@@ -19,10 +19,38 @@ export type ComparisonSource =
  */
 export type SettingChanges = Readonly<Record<string, string>>;
 
+/** The settings in the what-ifs' table, under Kafka's names. */
+export type SettingName =
+  | 'acks'
+  | 'min.insync.replicas'
+  | 'unclean.leader.election.enable'
+  | 'enable.idempotence'
+  | 'replica.lag.time.max.ms'
+  | 'metadata.max.age.ms';
+
+/** Another value of a setting, with the changes that give one run that value. */
+export interface OtherSetting {
+  readonly name: SettingName;
+  readonly value: string;
+  /** The setting as Kafka writes it, such as `acks=all`. */
+  readonly label: string;
+  readonly changes: SettingChanges;
+}
+
+/** How two runs differ in their harm, in sentences. */
+export interface ComparisonVerdict {
+  /** The worst difference, and then what else is worse in the same run. */
+  readonly harm: readonly [string, ...string[]];
+  /** What is worse in the other run, and then what that run's setting costs in general. */
+  readonly price: readonly string[];
+}
+
 /** Everything about a comparison that does not depend on the playhead. */
 export interface ComparisonInfo {
   readonly title: string;
   readonly sides: Pair<ComparedSide>;
+  /** Null for an authored comparison, whose sides state their own outcomes. */
+  readonly verdict: ComparisonVerdict | null;
   readonly instants: number;
   /** Whether either run has several partitions, in which case only counts are compared. */
   readonly isOfClusters: boolean;
@@ -41,8 +69,8 @@ export interface ComparisonInfo {
 
 export interface ComparedSide {
   readonly name: string;
-  /** Whether `name` is a product or version, such as "Kafka 3.9", so that a sentence can say "in Kafka 3.9". */
-  readonly isProduct: boolean;
+  /** How a sentence says that something happened in this run, such as “with acks=1” or “in Kafka 3.9”. */
+  readonly phrase: string;
   readonly brokers: readonly BrokerId[];
   /** The authored summary of how the run ends. */
   readonly outcome: string | null;

@@ -16,6 +16,7 @@ import type { ProduceWindow } from '#engine/window';
 import type { MetricTotals } from '#core/metric';
 import type { FrameGroup } from '#engine/partitions/frame-group';
 import type { Probe } from '#lessons/scenario';
+import type { OtherSetting } from './comparison';
 import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
@@ -231,7 +232,7 @@ export interface RunInfo {
     readonly notes: readonly string[];
   };
   /** The settings that a what-if can ask about, such as `acks=1`. */
-  readonly otherSettings?: readonly string[];
+  readonly otherSettings?: readonly OtherSetting[];
   /** The sources that the scenario is based on; empty if the run's configuration differs from the scenario's. */
   readonly sources: readonly Source[];
   /** The internal details of Kafka that the scenario is about; empty for a run without a scenario. */

@@ -20,7 +20,7 @@ import { liveInfo } from './live-play';
 import { undoTarget, type ActiveRun } from './open-run';
 import type { RunInfo } from '../protocol';
 import { scenarioIdOf, type Run } from '../storage/run';
-import { otherSettingsOf } from '../vary/other-settings';
+import { otherSettingsOf } from '../vary/settings-table';
 
 /** Everything about an open run that does not depend on the frame. */
 export function runInfo(

@@ -1,8 +1,10 @@
 import { InputError, LimitError } from '#core/model';
 import type { TimelineModel } from '#engine/timeline-model';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import type { SettingChanges } from '../protocol';
+import { runningCommands } from '../runs/run-commands';
 import { checkConfig } from '../validation/check-input';
-import type { VariedRun } from '.';
+import { vary, type VariedRun } from '.';
 import { invalidSetting } from './settings';
 
 /**
@@ -21,4 +23,21 @@ export function startVaried(
     const isInvalid = error instanceof InputError && !(error instanceof LimitError);
     throw isInvalid ? invalidSetting(original, error) : error;
   }
+}
+
+/** Replays a run with other settings, and yields its progress. It throws like {@link vary}, and an InputError at a limit. */
+export function* replayWith(
+  model: TimelineModel<unknown>,
+  run: TrackHandle,
+  changes: SettingChanges,
+  options?: Parameters<typeof vary>[2],
+): Generator<number, TrackHandle> {
+  const { track, rest } = startVaried(
+    model,
+    run,
+    vary(run, [{ kind: 'settings', changes }], options),
+  );
+  const pathOf = (index: number): string => `commands[${index}]`;
+  for (const { share } of runningCommands(track, rest, { activity: '', pathOf })) yield share ?? 0;
+  return track;
 }

@@ -1,10 +1,8 @@
 /** A what-if as a short lesson: the cluster before it, the fault, the important moments, and the outcome. */
 import type { NamedSubject } from '#core/subject';
-import type { FrameIndex } from '#core/ids';
 import { timeOf } from '#engine/frame-at-time';
 import { clusterStateAt } from '#engine/story/cluster-state';
 import { stepsIn } from '#engine/story/step';
-import { textOfKeyEvent } from '#engine/story/step-text';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
 import { DEFAULT_PLAN } from '#engine/playback/transition';
@@ -18,18 +16,15 @@ import type { Staging, StepInfo } from '../protocol';
 import { wordsFor } from '../runs/chosen-steps';
 import type { Narration } from '../runs/open-run';
 import { withEventFrames } from '../scenarios/story-steps';
-import type { WhatIfAnswer } from './answer';
+import { answerOf, type Answered } from './answer';
 import { fits, fitted } from './slide';
 
 const OVERVIEW: NamedSubject = { topics: ['producer', 'isr', 'minIsr', 'highWatermark'] };
 
-export interface Narrated {
-  readonly track: TrackHandle;
-  readonly start: FrameIndex;
+export interface Narrated extends Answered {
   readonly moments: readonly Stretch[];
   /** Returns the sentences on what the what-if assumes, for its opening step. */
   readonly opening: () => readonly string[];
-  readonly answer: () => WhatIfAnswer;
 }
 
 /** The steps and script of a what-if. `staging` is that of the step at which the question was asked. */
@@ -59,9 +54,8 @@ export function narrationOf(
         directedFrom: start + 1,
       }),
     info() {
-      const { outcome, context, heading, keepsHeading, reasons, causes } = narrated.answer();
+      const { outcome, reasons, notes } = answerOf(narrated);
       const question = questionOf(asked);
-      const headline = firstSentence(outcome);
       const words = [
         [t().questionStep, question, ...narrated.opening(), clusterStateAt(track, start).text],
         ...moments.map((moment) => {
@@ -70,13 +64,11 @@ export function narrationOf(
           );
           // If the moment has several commands, each gets only its first sentence.
           const texts = parts.map(({ text }) => (parts.length > 1 ? firstSentence(text) : text));
-          // A slide has little room, so an election goes before the reasons, which the closing slide gives too.
-          const elections = electionsIn(track, moment).filter((one) => texts.join().includes(one));
           const [first = '', ...others] = texts;
-          const own = elections.length > 0 ? [firstSentence(first), ...elections, first] : [first];
-          return [parts[0]?.name ?? '', ...own, ...others];
+          const told = [firstSentence(first), ...newLeaderIn(track, moment), first, ...others];
+          return [parts[0]?.name ?? '', ...told];
         }),
-        [t().outcomeStep, headline, ...context],
+        [t().outcomeStep, ...outcome],
       ];
       const steps = stops.map(({ firstFrame, frame }, at): StepInfo => {
         const [name = '', ...texts] = words[at] ?? [];
@@ -90,13 +82,10 @@ export function narrationOf(
           paragraph(fitted(texts)) || paragraph(fitted([clusterStateAt(track, frame).text]));
         return { ...place, label: String(at), name, text };
       });
-      // The previous slide has shown the outcome, so the reasons have priority on the closing slide.
-      const lines = fitted([heading, ...reasons]).slice(1);
       const whatIf = {
         question,
-        outcome: keepsHeading !== true && fits([headline, ...lines]) ? headline : heading,
-        causes: lines,
-        notes: [headline, ...causes, ...narrated.opening()],
+        ...closingSlide(firstSentence(outcome[0]), reasons),
+        notes: [...notes, ...narrated.opening()],
       };
       return {
         language: chosen().language,
@@ -108,14 +97,21 @@ export function narrationOf(
   };
 }
 
-/** The sentences on the elections that share a step with a more serious event of their partition, such as a loss. */
-function electionsIn(track: TrackHandle, { from, to }: Stretch): readonly string[] {
-  return stepsIn(track.story, from - 1, to - 1).flatMap(({ keyEvents, main }) =>
-    keyEvents
-      .filter((each) => each.kind === 'election' && each !== main)
-      .filter(({ partition }) => partition === main.partition)
-      .map((each) => textOfKeyEvent(track.inPartition(each.partition), each).headline),
+/** The first reason that fits. The previous slide has shown the outcome, so that is the heading only if the whole reason fits too. */
+function closingSlide(headline: string, reasons: readonly string[]) {
+  const reason = reasons.find((one) => fits([t().whyHeading, firstSentence(one)])) ?? '';
+  const outcome = fits([headline, reason]) ? headline : t().whyHeading;
+  return { outcome, causes: fitted([outcome, reason]).slice(1) };
+}
+
+/** Names the leader whose election shares a step with a more serious event, such as a loss. A slide has no room for the whole caption. */
+function newLeaderIn(track: TrackHandle, { from, to }: Stretch): readonly string[] {
+  const hasHiddenElection = stepsIn(track.story, from - 1, to - 1).some(
+    ({ keyEvents, main }) =>
+      main.kind !== 'election' && keyEvents.some(({ kind }) => kind === 'election'),
   );
+  const leader = track.partitionNames.length === 0 ? (track.rows.leaders[to - 1] ?? null) : null;
+  return hasHiddenElection && leader !== null ? [t().newLeader(leader)] : [];
 }
 
 function byCommand({ commandStarts }: TrackHandle, { from, to }: Stretch): readonly Stretch[] {

@@ -16,7 +16,7 @@ import { modelOf } from '#models/index';
 import { letterValue } from '#models/common/letter-value';
 import { outcomesOf } from '../debrief/outcomes';
 import type { Work } from '../debrief/replays';
-import { faultsOf, type Fault } from '../vary/faults';
+import { faultsOf } from '../vary/faults';
 
 const FIRST_WRITE: Command = { type: 'advanceClock', ms: 100 };
 const ROUND_MS = 4_000;
@@ -32,8 +32,8 @@ export interface PlayedOut {
   readonly before: FrameIndex;
   readonly faultEnd: FrameIndex;
   readonly acks: string;
-  /** The talk's faults that were in effect when the question was asked. */
-  readonly lasting: readonly Fault[];
+  /** Whether a fault of the talk was in effect when the question was asked. */
+  readonly hasLastingFault: boolean;
 }
 
 /** Adds a fault and rounds of writes to `track`, which must be a copy. `askedAcks` applies even if nothing has been written yet. */
@@ -59,7 +59,9 @@ export function* playOut(
       ? [{ type: 'configureProducer', client, config: { acks } }]
       : [];
   const start = track.frameCount - 1;
-  const lasting = faultsOf(track).filter(({ toMs, isRequest }) => toMs === Infinity && !isRequest);
+  const hasLastingFault = faultsOf(track).some(
+    ({ toMs, isRequest }) => toMs === Infinity && !isRequest,
+  );
   // A new producer connects before the fault, but only if the cluster is idle. Otherwise the moment in question would pass.
   const connectsFirst = setUp.length > 0 && isAtRest(track);
   if (connectsFirst) {
@@ -69,7 +71,7 @@ export function* playOut(
   }
   const before = track.frameCount - 1;
   for (const command of fault) track.perform(command);
-  const played = { track, start, before, faultEnd: track.frameCount - 1, acks, lasting };
+  const played = { track, start, before, faultEnd: track.frameCount - 1, acks, hasLastingFault };
   if (!connectsFirst) for (const command of setUp) track.perform(command);
 
   if (!view.capabilities.network) {

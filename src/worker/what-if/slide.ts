@@ -1,25 +1,10 @@
 /** Chooses the whole sentences that fit on a slide. The speaker's notes have the others. */
-import { capitalized, firstSentence, wordCount } from '#i18n/words';
+import { firstSentence, wordCount } from '#i18n/words';
 
 const SLIDE_WORDS_MAX = 25;
 
 export function fits(texts: readonly string[]): boolean {
   return wordCount(texts.join(' ')) <= SLIDE_WORDS_MAX;
-}
-
-/**
- * A slide's heading, followed by its reasons. If the heading and the first reason do not both fit, that reason's words before a
- * colon become the heading.
- */
-export function headed(
-  heading: string,
-  reasons: readonly string[],
-): readonly [string, ...string[]] {
-  const [first = '', ...others] = reasons;
-  const [, statement, rest] = /^([^.。]+?)(?:: |：)(.+)$/.exec(first) ?? [];
-  return statement === undefined || rest === undefined || fits([heading, firstSentence(first)])
-    ? [heading, ...reasons]
-    : [statement, capitalized(rest), ...others];
 }
 
 /** The sentences of `texts` that fit on a slide, the most important text first. A sentence is never kept without the one before it. */

@@ -3,6 +3,16 @@ import { forkAt } from '#engine/fork';
 import { whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
 import type { StoryStep } from '#engine/story/step';
 import type { TrackHandle } from '#engine/track-handle';
+import type { ClusterView } from '#core/view';
+import { mapPair, type Pair } from '#engine/comparison/axis';
+import { finalScoreboard } from '#engine/partitions/totals';
+import type { TimelineModel } from '#engine/timeline-model';
+import { KAFKA_FAULTS } from '#models/index';
+import { loadModel } from '#models/load';
+import { compareRuns } from '../compare/compare-runs';
+import type { RunName } from '../compare/run-names';
+import type { Work } from '../debrief/replays';
+import type { OtherSetting } from '../protocol';
 import { scriptOf } from '../frames/subject/script';
 import t from '#texts/what-if';
 import { momentsOf } from '../runs/chosen-steps';
@@ -13,10 +23,9 @@ import { sharedCommands } from '../scenarios/lesson';
 import { withProgress } from '../tasks/long-task';
 import { checkFrame } from '../validation/check-frame';
 import { Rejection } from '../validation/rejection';
-import { otherSettingsOf } from '../vary/other-settings';
-import { answerOf } from './answer';
+import { otherSettingsOf } from '../vary/settings-table';
 import { narrationOf, type Narrated } from './narration';
-import { comparing, replayWith } from './other-setting';
+import { namesFor, replayUnder, withOtherSetting } from './other-setting';
 import { playOut } from './play-out';
 
 const MOMENTS_MAX = 5;
@@ -29,29 +38,24 @@ export async function whatIfRun(
 ): Promise<OpenRun> {
   const fork = forkAt(origin.track, checkFrame(origin.track, asked.frame, 'frame'));
   const copy = fork.track.upTo(fork.commandNumber);
-  const { setting } = asked;
-  if (setting !== undefined && !otherSettingsOf(origin.track).includes(setting))
-    throw notPossible();
+  const setting = otherSettingsOf(origin.track).find(({ label }) => label === asked.setting);
+  if (setting === undefined && asked.setting !== undefined) throw notPossible();
+  const model = await loadModel(origin.track.modelId);
   const lesson = scenarios.cachedOf(origin);
   const shared = sharedCommands(lesson, origin.track);
   const script =
     origin.narration?.scriptFor(origin.track) ?? scriptOf(lesson, origin.track, shared);
-  const narrated =
+  const hasOpenQuestion = lesson?.steps
+    .slice(fork.commandNumber, shared)
+    .some(({ question }) => question);
+  const seenUpTo = hasOpenQuestion === true ? fork.commandNumber : null;
+  const earlierAcks = origin.narration?.asked?.map((one) => acksOf(one.setting)).findLast(Boolean);
+  const work =
     asked.fault === undefined
-      ? await withProgress(
-          comparing({
-            original: origin.track,
-            varied: await replayWith(origin.run, origin.track, asked.setting),
-            setting: asked.setting,
-            stops: script.stops.map(({ frame }) => origin.track.commandNumberOf(frame)),
-            asked: fork.commandNumber,
-            hasOpenQuestion:
-              lesson?.steps.slice(fork.commandNumber, shared).some(({ question }) => question) ??
-              false,
-          }),
-          t().computing,
-        )
-      : await withFault(origin, copy, asked);
+      ? setting && withOtherSetting(model, { lesson: origin.track, setting, seenUpTo })
+      : withFault(model, copy, asked, { setting, earlierAcks });
+  if (work === undefined) throw notPossible();
+  const narrated = await withProgress(work, t().computing);
   const { track, start } = narrated;
   const chain = [...(origin.narration?.asked ?? []), { ...asked, view: copy.end.view }];
   const identity = {
@@ -74,32 +78,36 @@ export async function whatIfRun(
 }
 
 /** Plays out a what-if about a fault, and the run to compare it with. `shown` ends where the question was asked, and is not changed. */
-async function withFault(
-  { run, narration }: OpenRun,
+function* withFault(
+  model: TimelineModel<unknown>,
   shown: TrackHandle,
-  { fault, target, setting }: AskedFault & { readonly setting?: string },
-): Promise<Narrated> {
+  { fault, target }: AskedFault,
+  { setting, earlierAcks }: { setting: OtherSetting | undefined; earlierAcks: string | undefined },
+): Work<Narrated> {
   const copy = () => shown.upTo(shown.commands.length);
   const commandsIn = ({ end, partitionNames }: TrackHandle) =>
     WHAT_IF_FAULTS.includes(fault)
       ? (faultsFor(target, end.view, partitionNames.length > 0)[fault] ?? [])
       : [];
-  const varied = setting === undefined ? copy() : await replayWith(run, shown, setting);
+  const varied = setting === undefined ? copy() : yield* replayUnder(model, shown, setting);
   const commands = commandsIn(varied);
   if (commands.length === 0) throw notPossible();
-  const earlierAcks = narration?.asked?.map((one) => acksOf(one.setting)).findLast(Boolean);
-  const played = await withProgress(
-    playOut(varied, commands, acksOf(setting) ?? earlierAcks),
-    t().computing,
-  );
-  const without = await withProgress(
-    playOut(copy(), setting === undefined ? [] : commandsIn(shown), earlierAcks),
-    t().computing,
-  );
-  const { track, start, before, faultEnd, acks, lasting } = played;
+  const played = yield* playOut(varied, commands, acksOf(setting?.label) ?? earlierAcks);
+  const without = yield* playOut(copy(), setting ? commandsIn(shown) : [], earlierAcks);
+  const { track, start, before, faultEnd, acks, hasLastingFault } = played;
+  const tracks = [without.track, track] as const;
   return {
     track,
     start,
+    comparison: compareRuns(tracks),
+    names: () => (setting ? namesFor(tracks, setting) : namesByFault(fault)),
+    hidesComparison: false,
+    caveats: () => [
+      ...(target === 'controller' && isQuorumAway(track.end.view) ? [t().standby] : []),
+      ...(acks !== 'all' && !setting && finalScoreboard(track).lost === 0
+        ? [t().dependsOnTiming(acks)]
+        : []),
+    ],
     moments: [
       { from: before + 1, to: faultEnd + 1 },
       ...momentsOf(track, {
@@ -108,9 +116,27 @@ async function withFault(
         isRelevant: firstOfEach(),
       }),
     ],
-    opening: () => [t().producerWrites(acks), ...(lasting.length > 0 ? [t().faultsLast] : [])],
-    answer: () => answerOf(played, without, setting),
+    opening: () => [t().producerWrites(acks), ...(hasLastingFault ? [t().faultsLast] : [])],
   };
+}
+
+function namesByFault(fault: AskedFault['fault']): Pair<RunName> {
+  const kind = ['recovery', 'promotion', 'removal'].includes(fault) ? 'Change' : 'Fault';
+  return mapPair(['without', 'with'] as const, (side) => {
+    const phrase = t()[`${side}${kind}`];
+    return { name: phrase, phrase, asSecond: t()[`${side}It`], tradeOff: null };
+  });
+}
+
+/**
+ * Whether the whole controller quorum is down or isolated. An audience usually means the active controller alone, which the
+ * model cannot fail.
+ */
+function isQuorumAway(view: ClusterView): boolean {
+  return (
+    view.controller?.state !== 'running' ||
+    KAFKA_FAULTS.isolation(view, 'controller').obstacle !== null
+  );
 }
 
 /** A filter that keeps only the first of each repeated step. The writes only probe the cluster, so their success gets no step. */

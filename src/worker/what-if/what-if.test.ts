@@ -3,19 +3,17 @@ import { scenarios } from '#content/catalogue';
 import { openWaits } from '#core/harms';
 import { defined } from '#core/testing/defined';
 import { slice } from '#core/vector';
-import { frameAt } from '#engine/frame-at-time';
 import { faultsFor, offeredFaults, targetsIn, WHAT_IF_FAULTS, type WhatIf } from '#lessons/what-if';
 import { finish } from '#engine/finish';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 import { readWhatIfId, whatIfId } from '#lessons/what-if-id';
 import { sampled } from '#testing/sweep';
-import { headlineOf } from '../debrief/step';
+import { compareRuns } from '../compare/compare-runs';
 import { replay } from '../runs/replay';
 import { scenarioRun } from '../storage/run';
 import { testClient } from '../testing/worlds';
 import { wasApplied } from '../vary/faults';
-import { answerOf } from './answer';
 import { playOut } from './play-out';
 
 async function ask(scenarioId: string, at: string | number, whatIf: WhatIf) {
@@ -43,7 +41,7 @@ async function lessonOpenAt(scenarioId: string, at: string | number) {
     return { ...run, ...defined(run.whatIf) };
   }
   const first = opened;
-  return { open, settings: defined(opened.run.otherSettings) };
+  return { open, settings: defined(opened.run.otherSettings).map(({ label }) => label) };
 }
 
 test.each([
@@ -51,48 +49,64 @@ test.each([
     'deposed-leader-is-fenced',
     'steps down',
     'acks=1',
-    /“b” was acknowledged and then lost. Originally.*unknown/,
+    /^1 record was lost with acks=1, against 0 with acks=all. The price is that writes paused/,
   ],
   [
     'follower-leaves-the-isr',
     'metrics',
     'acks=1',
-    /“b” was acknowledged after 4 ms. Originally.*10 s/,
+    /^Writes paused for 10 s with acks=all, but not with acks=1. .*a failover can lose/,
   ],
   [
     'acks-and-min-isr',
     'rejected',
     'min.insync.replicas=1',
-    /“d” was acknowledged.*Originally.*rejected/,
+    /^1 record ended with an error with min.insync.replicas=2, against 0 with min.insync.replicas=1/,
   ],
-  ['log-truncation', 'lost', 'acks=all', /“b” was never acknowledged.*Originally.*lost/],
+  [
+    'log-truncation',
+    'lost',
+    'acks=all',
+    /^2 records were lost with acks=1 in part of the run, against 0 with acks=all/,
+  ],
   [
     'unclean-leader-election',
     'offline',
     'unclean.leader.election.enable=true',
-    /then lost. Originally.*no leader/,
+    /^1 record was lost with unclean.leader.election.enable=true, against 0/,
   ],
-  ['leader-failover', 'elected', 'unclean.leader.election.enable=true', /^No write/],
-  ['shrink-recover-fence', 'append', 'acks=all', /“one” was never acknowledged/],
+  [
+    'leader-failover',
+    'elected',
+    'unclean.leader.election.enable=true',
+    /^No new write was lost.*about the same/,
+  ],
+  [
+    'shrink-recover-fence',
+    'append',
+    'acks=all',
+    /^1 write was left waiting with acks=all, against 0 with acks=1/,
+  ],
   ['leader-failover', 'elected', 'acks=all', /cannot happen/],
   ['leader-failover', 'elected', 'linger.ms=5', /cannot happen/],
 ])('%s at %s answers %s', async (id, at, setting, outcome) => {
   expect(await ask(id, at, { setting })).toMatch(outcome);
 });
 
-test.each([
-  ['acks=1', /^This time, “b” was acknowledged after 4 ms/],
-  ['min.insync.replicas=3', /^This time, “b” was never acknowledged/],
-])(
-  '%s follows a write to its end, and only the notes answer a later prediction',
-  async (setting, result) => {
-    const { open } = await lessonOpenAt('follower-leaves-the-isr', 'waiting');
-    const { steps, causes, notes } = await open({ setting });
-    expect(steps.at(-1)?.text).toMatch(result);
-    expect([...steps.map(({ text }) => text), ...causes].join()).not.toContain('Originally');
-    expect(notes).toContain('Originally, “b” was acknowledged after 10 s.');
-  },
-);
+test('before a prediction, a setting is compared up to the current step if the runs differ by then', async () => {
+  const { open } = await lessonOpenAt('follower-leaves-the-isr', 'waiting');
+  const { steps, notes } = await open({ setting: 'acks=1' });
+  expect(steps.at(-1)?.text).toMatch(/^1 write was left waiting with acks=all, against 0/);
+  expect(notes.join()).not.toContain('10 s');
+});
+
+test('if the runs differ only after a prediction, only the notes tell what the lesson itself does', async () => {
+  const { open } = await lessonOpenAt('follower-leaves-the-isr', 'waiting');
+  const { steps, outcome, causes, notes } = await open({ setting: 'min.insync.replicas=3' });
+  expect(steps.at(-1)?.text).toMatch(/^No write has succeeded/);
+  expect([...steps.map(({ text }) => text), outcome, ...causes].join()).not.toContain('replicas=2');
+  expect(notes[0]).toMatch(/with min.insync.replicas=3, against 0 with min.insync.replicas=2/);
+});
 
 test.each([
   [
@@ -101,7 +115,12 @@ test.each([
     { fault: 'failedDisk', target: 2 },
     /Broker 3 is elected leader in epoch 2/,
   ],
-  ['fence-a-stale-leader', 'tail', { fault: 'promotion', target: 3 }, /lost\. Broker 3 is elected/],
+  [
+    'fence-a-stale-leader',
+    'tail',
+    { fault: 'promotion', target: 3 },
+    /lost\. Broker 3 is the new leader/,
+  ],
 ] as const)(
   'a what-if in %s tells the election of its last leader',
   async (id, at, asked, sentence) => {
@@ -111,59 +130,33 @@ test.each([
   },
 );
 
-test('the length of a wait comes with the part that preceded the fault', async () => {
+test('a wait that began before the fault is not blamed on the fault alone', async () => {
   const outcome = await ask('follower-leaves-the-isr', 'lagging', { fault: 'crash', target: 1 });
-  expect(outcome).toMatch(/^Writes paused for 15 s \(starting 6.1 s before this what-if\)\./);
+  expect(outcome).toMatch(/^Writes paused for 15 s with this fault, against 10 s without it\./);
 });
 
-test('a wait that began before the fault names what was in the way then', async () => {
-  const { open } = await lessonOpenAt('follower-leaves-the-isr', 'lagging');
-  const { causes } = await open({ fault: 'crash', target: 1 });
-  expect(causes).toEqual([
-    'The leader, broker 1, is down.',
-    'Writes had already waited 6.1 s, because broker 3 is disconnected from broker 1.',
-  ]);
-});
-
-test('a long reason keeps both of its parts', async () => {
-  const { open } = await lessonOpenAt('watermark-goes-back', 'alone');
-  expect(await open({ fault: 'shutdown', target: 2 })).toMatchObject({
-    outcome: 'No leader can be elected',
-    causes: [expect.stringMatching(/^The controller trusts only brokers 1 and 2/)],
-  });
-});
-
-test('a setting stops at what explains a loss, and ends when the copies are gone', async () => {
+test('a setting that loses a record shows its acknowledgement, its loss and its truncation', async () => {
   const { open } = await lessonOpenAt('deposed-leader-is-fenced', 'steps down');
-  const { steps } = await open({ setting: 'acks=1' });
-  expect(steps.map(({ name }) => name)).toMatchInlineSnapshot(`
-    [
-      "Before",
-      "Network fault",
-      "Write is acknowledged",
-      "Watermark stalls",
-      "Broker 2 is elected",
-      "Record is lost",
-      "Log is truncated",
-      "Log is truncated",
-      "Outcome",
-    ]
-  `);
+  const { steps, outcome } = await open({ setting: 'acks=1' });
+  expect(steps.map(({ name }) => name).join()).toMatch(
+    /Network fault.*acknowledged.*elected.*lost.*truncated/,
+  );
+  expect(outcome).toBe('1 record was lost with acks=1, against 0 with acks=all.');
 });
 
-test('a harmless fault is told apart from an earlier error, under a heading that says so', async () => {
+test('a harmless fault is told apart from an earlier error', async () => {
   const lesson = defined(scenarios.find(({ id }) => id === 'deposed-leader-is-fenced'));
   const { label } = defined(lesson.steps.findLast(({ beat }) => beat)?.beat);
   const { open } = await lessonOpenAt(lesson.id, label);
-  const { steps, outcome } = await open({ fault: 'crash', target: 'controller' });
-  expect(steps.at(-1)?.text).toMatch(/^No new write was lost.*“b” got its error earlier/);
-  expect(outcome).toMatch(/^No new write/);
+  const { steps } = await open({ fault: 'crash', target: 'controller' });
+  expect(steps.at(-1)?.text).toMatch(/^No new write was lost/);
 });
 
-test('a difference of a few milliseconds does not end the replay before the faults that were seen', async () => {
+test('a setting that changes no harm is replayed through the faults that were seen, and states its risk', async () => {
   const { open } = await lessonOpenAt('leader-failover', 'elected');
-  const { steps } = await open({ setting: 'acks=1' });
-  expect(steps.at(-1)?.text).toMatch(/after \d+ ms. Originally.*after \d+ ms/);
+  const { steps, causes } = await open({ setting: 'acks=1' });
+  expect(steps.at(-1)?.text).toContain('about the same with acks=1 and with acks=all');
+  expect(causes).toEqual(['With acks=1, a failover can lose acknowledged records.']);
   expect(steps.map(({ name }) => name)).toContain('Broker 1 crashes');
 });
 
@@ -171,7 +164,7 @@ test('a setting holds for a fault, and the label names every change', async () =
   const { open } = await lessonOpenAt('leader-failover', 0);
   const first = { setting: 'acks=1', fault: 'isolation', target: 1 } as const;
   expect((await open(first)).steps.at(-1)?.text).toMatch(
-    /then lost. Without acks=1: Writes paused/,
+    /^\d+ records were lost with acks=1, against 0 with acks=all. The price is that writes paused/,
   );
   const { question } = await open(first, { fault: 'recovery', target: 1 }, { setting: 'acks=0' });
   expect(question).toBe(
@@ -190,16 +183,14 @@ test.each(['crash', 'pause', 'isolation'] as const)(
   async (fault) => {
     expect(
       await ask('follower-leaves-the-isr', 'lagging', { fault, target: 'controller' }),
-    ).toMatch(/^No write.*a standby would take over/);
+    ).toMatch(/^Writes paused for at least.*A standby would replace/);
   },
 );
 
-test('a wait that lasts is explained by the change that began it, not by an earlier one', async () => {
+test('a wait that lasts is explained by the state at the end', async () => {
   const { open } = await lessonOpenAt('follower-leaves-the-isr', 'lagging');
-  expect((await open({ fault: 'crash', target: 2 })).causes).toEqual([
-    'The ISR has 1 member and min.insync.replicas is 2.',
-    'Broker 2 leaves the ISR, which shrinks to {1}.',
-  ]);
+  const { causes } = await open({ fault: 'crash', target: 2 });
+  expect(causes.join()).toContain('the ISR has 1 member and min.insync.replicas is 2');
 });
 
 test('a write whose outcome is unknown is not called failed', async () => {
@@ -259,18 +250,24 @@ test.each(
 );
 
 test.each([
-  ['leader-and-followers', 0, 'shutdown', 1, /^Nothing was lost/],
+  ['leader-and-followers', 0, 'shutdown', 1, /^No new write was lost/],
   ['leader-and-followers', 0, 'crash', 3, /^Writes paused for 9/],
   ['leader-and-followers', 0, 'pause', 1, /^Writes paused for 30 s/],
-  ['follower-leaves-the-isr', 0, 'slowDisk', 1, /^Writes were slow/],
+  ['follower-leaves-the-isr', 0, 'slowDisk', 1, /^Writes paused for at least \d+ s in all with/],
   [
     'one-crash-many-partitions',
     0,
     'crash',
     2,
-    /^clicks-0: No write has succeeded for \d+ s\. (?!.*lost)/,
+    /^In clicks-0, writes paused for at least \d+ s with this fault, but not without it/,
   ],
-  ['shrink-recover-fence', 'append', 'promotion', 2, /^“one” was acknowledged and then lost/],
+  [
+    'shrink-recover-fence',
+    'append',
+    'promotion',
+    2,
+    /^1 record was lost with this change, against 0/,
+  ],
   ['leader-and-followers', 0, 'recovery', 1, /cannot happen at this step/],
   ['leader-and-followers', 0, 'crash', 9, /cannot happen at this step/],
 ] as const)('%s at %s answers %s of broker %i', async (id, at, fault, target, outcome) => {
@@ -281,7 +278,7 @@ test('an outage that the talk has caused does not hide the one that was asked ab
   const lesson = scenarios.find(({ id }) => id === 'one-crash-many-partitions');
   const at = lesson?.steps.find(({ beat }) => beat?.name === 'A key is not rerouted')?.beat?.label;
   const outcome = await ask('one-crash-many-partitions', at ?? '', { fault: 'crash', target: 3 });
-  expect(outcome).toMatch(/^orders-\d: No write has succeeded for \d+ s\. (?!.*lost)/);
+  expect(outcome).toMatch(/^In orders-\d, writes paused for at least \d+ s.* with this fault/);
 });
 
 async function lessonAt(id: string, label: string) {
@@ -291,7 +288,7 @@ async function lessonAt(id: string, label: string) {
 }
 
 test.each(sampled([4, 3, 1], 3))(
-  'the recovery of broker %i names every partition that it saves',
+  'the recovery of broker %i is credited with every partition that it saves',
   async (node) => {
     const origin = await lessonAt('one-crash-many-partitions', 'offline');
     origin.perform({ type: 'pause', node });
@@ -301,9 +298,12 @@ test.each(sampled([4, 3, 1], 3))(
     const saved = origin.partitionNames.filter(
       (_, at) => stalledIn(without.track)[at] && !stalledIn(played.track)[at],
     );
-    const { outcome, causes } = answerOf(played, without);
+    const { harms, price } = compareRuns([without.track, played.track]);
+    const credited = [...harms, ...price]
+      .filter(({ kind, worse }) => kind === 'paused' && worse === 0)
+      .map(({ partition }) => origin.partitionNames[partition ?? -1]);
     expect(saved).not.toEqual([]);
-    for (const name of saved) expect([outcome, ...causes].join()).toContain(name);
+    expect(credited).toEqual(expect.arrayContaining(saved));
   },
 );
 
@@ -350,34 +350,26 @@ describe('at every step of the course', () => {
       for (const { asked, commands: fault } of faults.filter((_, at) => (at + index) % 7 === 0)) {
         const played = finish(playOut(origin.upTo(commandNumber), fault));
         const { track } = played;
-        const { steps } = await open(asked);
+        const { steps, notes } = await open(asked);
         const captions = steps.map(({ text }) => text).join('\n');
         const context = `${JSON.stringify(fault)}\n${captions}`;
-        const { outcome, causes } = answerOf(played, without);
+        const outcome = steps.at(-1)?.text ?? '';
         const frames = steps.map(({ frame }) => frame);
         expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
         expect(
           track.commands.filter((_, at) => at >= commandNumber && !wasApplied(track, at)),
           context,
         ).toEqual([]);
-        expect(causes.join(), context).toContain(headlineOf(track, track.frame(played.before + 1)));
-        if (outcome.includes('before this what-if'))
-          expect(
-            eachPartition(origin).flatMap(({ end }) =>
-              openWaits(end.history.harms, { ...end.view, nowMs: end.view.nowMs + 200 }),
-            ),
-            context,
-          ).not.toEqual([]);
-        if (outcome.includes('happens anyway'))
+        expect(frames, context).toContain(played.faultEnd);
+        if (notes.some((note) => note.includes('about the same')))
           expect(stalledIn(track), context).toEqual(stalledIn(without.track));
-        const [, seconds] = /^No write has succeeded for ([\d.]+) s/.exec(outcome) ?? [];
-        if (seconds !== undefined) {
-          const since = frameAt(track, track.end.view.nowMs - (Number(seconds) - 1) * 1_000);
-          expect(track.end.view.clients?.scoreboard.acknowledged, context).toBe(
-            track.frame(since).after.view.clients?.scoreboard.acknowledged ?? 0,
-          );
-        }
-        expect(outcome.includes('and then lost'), context).toBe(lossesIn(track) > lossesIn(origin));
+        const losses = [lossesIn(track), lossesIn(without.track)];
+        const [, more, less] = /^(\d+) records? w\w+ lost .*?, against (\d+)/.exec(outcome) ?? [];
+        if (losses[0] === losses[1]) expect(more, context).toBeUndefined();
+        else expect([more, less], context).toEqual(losses.toSorted((a, b) => b - a).map(String));
+        expect(notes.join().includes('and then lost'), context).toBe(
+          lossesIn(track) > lossesIn(origin),
+        );
 
         const { leader } = track.end.view.partition;
         if (

@@ -132,6 +132,12 @@
         </button>
         <button type="button" onclick={exportVideo}>{t().exportButton}</button>
       </div>
+      {#if info.verdict !== null}
+        <p data-testid="verdict">
+          <b>{info.verdict.harm[0]}</b>
+          {info.verdict.price[0] ?? ''}
+        </p>
+      {/if}
       {#if info.kip !== null}
         <p class="muted" {lang}>{info.kip.summary} <Changes ids={info.kip.changes} /></p>
       {/if}

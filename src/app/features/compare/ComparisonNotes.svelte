@@ -6,10 +6,10 @@
   import { differenceSentence } from './layout/sentence';
   import t from '#texts/compare';
 
-  /** What is below a comparison: all of its differences, and the sources of one from the KIP page. */
+  /** What is below a comparison: its whole verdict, all of its differences, and the sources of one from the KIP page. */
   const { info, onseek }: { info: ComparisonInfo; onseek: (at: number) => void } = $props();
   const { session } = getRunContext();
-  const { kip } = $derived(info);
+  const { kip, verdict } = $derived(info);
   const scenarioId = $derived(kip?.scenarioId ?? null);
   const story = $derived(
     scenarioId === null ? null : scenarioLink(session.catalogue, { scenarioId, label: null }),
@@ -17,6 +17,9 @@
 </script>
 
 <div class="flow">
+  {#if verdict !== null && (verdict.harm.length > 1 || verdict.price.length > 1)}
+    <p data-testid="whole-verdict">{paragraph([...verdict.harm, ...verdict.price])}</p>
+  {/if}
   {#if info.differences.length > 0}
     <details data-testid="difference-list">
       <summary>{t().differenceList(info.differences.length)}</summary>

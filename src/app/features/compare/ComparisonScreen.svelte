@@ -45,7 +45,7 @@
     {@const { frame } = moment.sides[side]}
     <section data-testid="compared">
       <header>
-        <h2><SideName {side} name={info.sides[side].name} /></h2>
+        <h2><SideName name={info.sides[side].name} /></h2>
         <p data-testid="sentence" title={moment.sentences[side]}>{moment.sentences[side]}</p>
       </header>
       <div

@@ -3,7 +3,7 @@
   import { captionText } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import ComparedStage from './ComparedStage.svelte';
-  import { captionAt, timeText } from './layout/caption';
+  import { captionAt, timeText, verdictText } from './layout/caption';
   import { SLIDE_NAME_HEIGHT, slideLayout } from './layout/slide';
   import SideName from './SideName.svelte';
   import Track from './Track.svelte';
@@ -23,6 +23,7 @@
   const isAtRest = $derived(moment?.isAtRest ?? true);
   const caption = $derived(captionAt(info, index, isAtRest));
   const difference = $derived(showsTitle ? null : caption.difference);
+  const verdict = $derived(isAtRest && index === info.instants - 1 ? verdictText(info) : null);
 </script>
 
 <div
@@ -36,7 +37,7 @@
     {#each [0, 1] as const as side (side)}
       <section data-testid="compared">
         <h2 style:height="{SLIDE_NAME_HEIGHT * unit}px">
-          <SideName {side} name={info.sides[side].name} />
+          <SideName name={info.sides[side].name} />
         </h2>
         <ComparedStage
           moment={moment.sides[side]}
@@ -50,6 +51,8 @@
       <div class="caption" data-testid="difference" aria-live={isAtRest ? 'polite' : 'off'}>
         {#if showsTitle}
           <p class="headline">{info.title}</p>
+        {:else if verdict !== null}
+          <p class="headline" class:long={verdict.length > 120}>{verdict}</p>
         {:else if difference !== null}
           <p class="headline" class:long={caption.text.length > 120}>
             <b>{caption.lead}</b>
@@ -85,6 +88,7 @@
   }
   h2 {
     display: flex;
+    align-items: center;
     padding-inline: calc(14 * var(--u));
     font-size: 1.1em;
   }

@@ -1,4 +1,5 @@
 import type { Difference } from '#engine/comparison/difference';
+import { paragraph } from '#i18n/words';
 import type { ComparisonInfo } from '#worker/protocol/index';
 import { clockText } from '../../../drawing/layout';
 import t from '#texts/compare';
@@ -39,6 +40,11 @@ export function captionAt(info: ComparisonInfo, index: number, isAtRest = true):
   const isUndecided = step !== undefined && step.at === first.at;
   const text = isUndecided ? '' : index > first.at ? t().diverged : same;
   return { difference: null, lead, text };
+}
+
+/** The worst difference in harm, followed by its price; null for an authored comparison. */
+export function verdictText({ verdict }: ComparisonInfo): string | null {
+  return verdict && paragraph([verdict.harm[0], ...verdict.price.slice(0, 1)]);
 }
 
 /** The cluster time, or the name of the step if the runs are aligned by steps. */

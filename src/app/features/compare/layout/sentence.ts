@@ -5,17 +5,12 @@ import { braces, quoted } from '#i18n/words';
 import type { ComparedSide } from '#worker/protocol/index';
 import t from '#texts/differences';
 
-export const SIDE_LETTERS = ['A', 'B'] as const;
-
-/** A difference in one sentence, which names each run by its product or else by its letter. */
+/** A difference in one sentence. */
 export function differenceSentence(
   difference: Difference,
-  sides: Pair<Pick<ComparedSide, 'name' | 'isProduct'>>,
+  sides: Pair<Pick<ComparedSide, 'phrase'>>,
 ): string {
-  const hasProducts = sides.every(({ isProduct }) => isProduct);
-  const runs = mapPair(sides, ({ name }, side) =>
-    hasProducts ? name : t().run(SIDE_LETTERS[side]),
-  );
+  const runs = mapPair(sides, ({ phrase }) => phrase);
   const [a, b] = runs;
   switch (difference.kind) {
     case 'leader':

@@ -9,7 +9,6 @@
   import t from '#texts/live-sandbox';
   import { newClusterSandbox, newSandbox } from '../new-sandbox';
   import { currentConfig, type Cluster, type ShownFrame } from './current-config';
-  import { replayChoices } from './replay-choices';
   import { startSandbox } from './start-sandbox';
   import type { Setting } from './setting';
   import { settingsOf } from './settings';
@@ -61,10 +60,10 @@
         ...submenu(label, choices.map(choiceItem)),
         description: title,
       })),
-      submenu(t().replayWith, [
-        ...replayChoices(shown).map(({ label, changes }) =>
-          callItem(label, () => void replay(changes)),
-        ),
+      submenu(t().whatIf, [
+        ...(run.otherSettings ?? [])
+          .filter(({ changes }) => Object.keys(changes).length > 0)
+          .map(({ label, changes }) => callItem(label, () => void replay(changes))),
         callItem(t().anotherSetting, () => void replay()),
       ]),
       {
