@@ -182,6 +182,8 @@ export interface BrokerInternals {
   readonly proposal: ProposalView | null;
   /** While this broker leads: the maximal ISR, whose members the high watermark waits for. */
   readonly maximalIsr: readonly BrokerId[];
+  /** The followers outside the maximal ISR that may join it. The high watermark waits for them while they keep up (HW-5). */
+  readonly isrCandidates: readonly BrokerId[];
   /** Present if this broker does not cap min.insync.replicas at the number of replicas, as before Kafka 3.7. */
   readonly uncappedMinIsr?: true | undefined;
   /** Whether this broker keeps the high watermark from advancing while the ISR is smaller than min.insync.replicas. */

@@ -34,6 +34,7 @@ import {
   type ReplicaState,
 } from './state';
 import { assignmentOf } from './assignment';
+import { isIsrEligible } from './rules/isr-eligible';
 import { firesBefore, visitTimers, type Timer } from './rules/running-timers';
 import { CAPABILITIES } from './capabilities';
 import { topologyView } from './zones/view';
@@ -139,6 +140,7 @@ function brokerView(
   const { proposal } = leading ?? { proposal: null };
   const fetch = fetcher?.inFlight ?? null;
   const storage = broker.storage && storageView(state, broker.storage, disk);
+  const members = leading === null ? NONE : maximalIsr(leading, counts);
   const view: BrokerView = {
     brokerId,
     state: process,
@@ -165,7 +167,8 @@ function brokerView(
       epochs: disk.epochs,
       isr: leading?.isr ?? NONE,
       proposal: proposal === null ? null : { change: proposal.change, isr: proposal.isr },
-      maximalIsr: leading === null ? NONE : maximalIsr(leading, counts),
+      maximalIsr: members,
+      isrCandidates: isrCandidatesOf(state, replica, members),
       uncappedMinIsr: counts.uncapped || undefined,
       strictMinIsr: state.settings.behaviour.strictMinIsr,
       followers: leading === null ? NONE : mapped(leading.remotes, followerView),
@@ -184,6 +187,19 @@ function brokerView(
   };
   views.set(brokerId, { broker, replica, remote, view });
   return view;
+}
+
+function isrCandidatesOf(
+  state: KafkaState,
+  replica: ReplicaState,
+  members: readonly BrokerId[],
+): readonly BrokerId[] {
+  let candidates: readonly BrokerId[] = NONE;
+  for (const remote of replica.leading?.remotes ?? NONE) {
+    if (!members.includes(remote.brokerId) && isIsrEligible(state, replica, remote))
+      candidates = [...candidates, remote.brokerId];
+  }
+  return candidates;
 }
 
 /** By partition, the view made last. */

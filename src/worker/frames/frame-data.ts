@@ -10,7 +10,10 @@ import { partitionNameOf } from '#engine/partitions/each-partition';
 import { groupAround } from '#engine/partitions/frame-group';
 import { mainFrameOf } from '#engine/partitions/group-sentence';
 import { metricTotalsAt } from '#engine/partitions/metric-totals';
+import { situationsOf } from '#engine/partitions/totals';
 import { showsWholeCluster } from '#engine/playback/resting-flights';
+import { ruleAt } from '#engine/rule/rule-at';
+import { statusesIn, statusesInCluster } from '#engine/rule/status';
 import { captionAt, captionOfEvents, sentenceAt, type Caption } from '#engine/story/caption';
 import { stretchTo } from '#engine/stretch';
 import { modelOf } from '#models/index';
@@ -45,7 +48,8 @@ export function frameData(
 ): FrameData {
   const group = track.partitionNames.length === 0 ? null : groupAround(track, frame.index);
   const whole = showsWholeCluster(track) ? group : null;
-  const { view, history } = (whole === null ? frame : track.frame(whole.last)).after;
+  const shown = whole === null ? frame : track.frame(whole.last);
+  const { view, history } = shown.after;
   const columns = Math.max(asked, view.capabilities.controller ? CLUSTER_COLUMNS : 1);
   const step = script.stepEndingAt(frame.index);
   const subject = subjectOf(track, frame, step);
@@ -97,6 +101,11 @@ export function frameData(
     startMs: startMsOf(track),
     transition: script.drawn ? withFlights(transition, script.drawn) : transition,
     ...(hurry !== undefined && { hurry }),
+    rule: ruleAt(track, shown, step?.firstFrame),
+    statuses:
+      whole === null
+        ? statusesIn(frame.after, [frame.event, ...subject.events])
+        : statusesInCluster(situationsOf(track, shown, 'after')),
     subject: lightSubject(subject),
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),

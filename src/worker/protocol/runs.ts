@@ -11,6 +11,8 @@ import type { GradedQuestion } from '#lessons/grading';
 import type { Source } from '#lessons/scenario';
 import type { Language } from '#i18n/languages';
 import type { StepKind } from '#engine/story/step';
+import type { Rule } from '#engine/rule/rule';
+import type { BrokerStatus } from '#engine/rule/status';
 import type { Hurry, Transition } from '#engine/playback/transition';
 import type { ProduceWindow } from '#engine/window';
 import type { MetricTotals } from '#core/metric';
@@ -434,6 +436,10 @@ export interface FrameData {
   readonly transition: Transition;
   /** How to speed up this frame's transition. Present only on the way to a step of the run's story or of a user's lesson. */
   readonly hurry?: Hurry;
+  /** The rule that has just decided something, or else the rule that applies to the state. */
+  readonly rule: Rule;
+  /** One status for each broker, in the order of `view.brokers`. */
+  readonly statuses: readonly BrokerStatus[];
   readonly subject: Subject;
   readonly staging: Staging;
   /**

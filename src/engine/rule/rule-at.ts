@@ -1,0 +1,68 @@
+/** Chooses the rule of a step, and the rule to show at a frame. */
+import { isWait } from '#core/command';
+import type { FrameIndex, PartitionIndex } from '#core/ids';
+import { condition } from '#core/why';
+import type { Frame } from '../frame';
+import { timeOf } from '../frame-at-time';
+import { keyEventsIn, stepsBack, type KeyEvent, type StoryStep } from '../story/step';
+import { NEWS_MS } from '../stretch';
+import type { TrackHandle } from '../track-handle';
+import { checkOf, decided } from './checks';
+import { decisionIn } from './of-event';
+import { decisionInState, deposedLeader } from './of-state';
+import type { Decision, Rule } from './rule';
+
+/**
+ * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. If a lesson's
+ * step ends here, `from` is its first frame, and whatever was decided since then counts as recent.
+ */
+export function ruleAt(track: TrackHandle, frame: Frame, from?: FrameIndex): Rule {
+  const { index, commandNumber } = frame;
+  const isClock = isWait(track.commands[commandNumber - 1]);
+  const since = from ?? (isClock ? index : (track.commandStarts[commandNumber] ?? index));
+  let partition = track.partition ?? frame.event.partition ?? 0;
+  for (const step of stepsBack(track.story, index)) {
+    const isRecent = isClock && timeOf(track, index) - timeOf(track, step.to) <= NEWS_MS;
+    if (step.to < since && !isRecent) break;
+    const keyEvents = keyEventsIn(step, track.partition);
+    if (keyEvents.length === 0) continue;
+    const rule = ruleOfStep(step, track.partition);
+    if (rule !== null) return rule;
+    // A fault or a stall decides nothing, so the rule shows what follows from it.
+    partition = track.partition ?? step.main.partition ?? partition;
+    break;
+  }
+  const { view } = frame.partitions?.after(partition) ?? frame.after;
+  return { ...decisionInState(view), frame: null, partition };
+}
+
+/** The rule of a step's deciding event in a partition, or in any with null. Null if nothing is decided in the step. */
+function ruleOfStep(step: StoryStep, partition: PartitionIndex | null): Rule | null {
+  const keyEvents = keyEventsIn(step, partition);
+  const { main } = step;
+  // The controller only confirms a proposal. The values that decided it are the leader's.
+  const isConfirmed =
+    main.event.type === 'PartitionChanged' && main.event.cause === 'alterPartition';
+  const lead = keyEvents.filter((each) =>
+    isConfirmed ? each.event.type === 'IsrChangeProposed' : each === main,
+  );
+  for (const keyEvent of [...lead, ...keyEvents]) {
+    const decision = decisionOf(keyEvent);
+    if (decision !== null)
+      return {
+        ...decision,
+        frame: keyEvent.frame,
+        partition: keyEvent.partition ?? partition ?? 0,
+      };
+  }
+  return null;
+}
+
+function decisionOf({ kind, event, after: { view }, harm, count }: KeyEvent): Decision | null {
+  // These two are states, which the story notices at some unrelated event.
+  if (kind === 'stall') return null;
+  if (kind === 'twoLeaders') return deposedLeader(view);
+  if (harm === undefined) return decisionIn(event, view);
+  const kept = checkOf(condition('in the leader’s log', false));
+  return decided('cluster', [kept], { kind: 'lost', count });
+}
