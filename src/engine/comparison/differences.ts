@@ -1,8 +1,7 @@
 import type { TrackHandle } from '../track-handle';
 import { mapPair, type Instant, type Pair } from './axis';
-import { ClusterFactReader } from './cluster-facts';
-import { differenceOf, harmOf, type Difference } from './difference';
-import { FactReader, type Fact } from './facts';
+import { differenceOf, subjectOf, type Difference } from './difference';
+import { FactReader, HEALTHS, type Fact } from './facts';
 
 /** The differences that first appear at one instant, the most important first. */
 export interface DifferencesAt {
@@ -19,14 +18,18 @@ export interface Divergence {
 /** A run that reaches the other's value within this much cluster time differs only in timing. */
 const TIMING_NOISE_MS = 1_000;
 
-/** The order in which simultaneous differences are listed after any harm to records, with causes before their effects. */
+/** The order in which simultaneous differences are listed: harm to records, and then causes before their effects. */
 const PRIORITY: readonly Difference['kind'][] = [
-  'health',
+  'lost',
+  'duplicated',
+  'reordered',
+  ...HEALTHS,
   'leader',
   'log',
   'isr',
   'produce',
-  'score',
+  'failed',
+  'acknowledged',
   'highWatermark',
   'leaderEpoch',
   'response',
@@ -58,10 +61,8 @@ export function* findingDifferences(
   focus?: Difference['kind'],
 ): Generator<number, Divergence> {
   const finder = new DifferenceFinder(tracks, instants);
-  const rank = (difference: Difference): number => {
-    if (difference.kind === focus) return -2;
-    return harmOf(difference) === null ? PRIORITY.indexOf(difference.kind) : -1;
-  };
+  const rank = (one: Difference): number =>
+    one.kind === focus ? -1 : PRIORITY.indexOf(subjectOf(one));
   const stops: { at: number; differences: [Difference, ...Difference[]] }[] = [];
   let lastOutcomes = '';
   for (const { at, facts } of yield* finder.find()) {
@@ -100,8 +101,7 @@ class DifferenceFinder {
     tracks: Pair<TrackHandle>,
     private readonly instants: readonly Instant[],
   ) {
-    const Reader = hasSeveralPartitions(tracks) ? ClusterFactReader : FactReader;
-    this.readers = mapPair(tracks, (track) => new Reader(track));
+    this.readers = mapPair(tracks, (track) => new FactReader(track, hasSeveralPartitions(tracks)));
     this.hasNetwork = tracks.every(({ rows }) => rows.capabilities.network);
   }
 

@@ -1,27 +1,23 @@
 import type { SimulationEvent } from '#core/event';
 import { isClientRequest, type BrokerId, type FrameIndex, type Offset } from '#core/ids';
 import { batchAt, holdsBatch, recordsBetween, type Log, type RecordValue } from '#core/log';
-import type { PartitionHealth } from '#core/partition-health';
+import { healthOf, isUnderReplicated } from '#core/partition-health';
 import type { ProduceRequests } from '#core/produce-requests';
-import type { ScoreCount } from '#core/scoreboard';
 import { at } from '#core/vector';
 import type { TrackedProduce } from '#core/view';
 import type { Frame } from '../frame';
+import { groupAround } from '../partitions/frame-group';
+import { situationsOf, totalScoreboard } from '../partitions/totals';
 import type { TrackHandle } from '../track-handle';
 
 export type ProduceOutcome = Pick<TrackedProduce, 'status' | 'error'>;
 
 /** The scoreboard's counts that are compared between two runs, the worst first. */
-export const COMPARED_COUNTS = [
-  'lost',
-  'duplicated',
-  'reordered',
-  'failed',
-  'acknowledged',
-] as const satisfies readonly ScoreCount[];
-export type ComparedCount = (typeof COMPARED_COUNTS)[number];
+const SCORES = ['lost', 'duplicated', 'reordered', 'failed', 'acknowledged'] as const;
+/** The states for which the partitions of a cluster are counted, the worst first. */
+export const HEALTHS = ['offline', 'belowMinIsr', 'underReplicated'] as const;
 
-export type ComparedHealth = Exclude<PartitionHealth, 'healthy'>;
+type Count = (typeof SCORES | typeof HEALTHS)[number];
 
 /** The response to a fetch or an offset lookup that a command sent. */
 export interface ConsumerResponse {
@@ -31,19 +27,21 @@ export interface ConsumerResponse {
   readonly offset: Offset | null;
 }
 
+/** The type of each value that is compared as a whole. */
+export interface Values extends Record<Count | 'leaderEpoch' | 'highWatermark', number> {
+  leader: BrokerId | null;
+  isr: readonly BrokerId[];
+  response: ConsumerResponse | null;
+}
+
 /** One value that is compared between two runs. Two facts are equal if their signatures are. */
 export type Fact = { readonly signature: string } & (
-  | { readonly kind: 'leader'; readonly leader: BrokerId | null }
-  | { readonly kind: 'leaderEpoch' | 'highWatermark'; readonly value: number }
-  | { readonly kind: 'isr'; readonly isr: readonly BrokerId[] }
-  | LogFact
+  | { readonly kind: keyof Values; readonly value: Values[keyof Values] }
   | { readonly kind: 'produce'; readonly request: TrackedProduce }
-  | { readonly kind: 'score'; readonly count: ComparedCount; readonly total: number }
-  | { readonly kind: 'response'; readonly response: ConsumerResponse }
-  | { readonly kind: 'health'; readonly health: ComparedHealth; readonly partitions: number }
+  | LogFact
 );
 
-interface LogFact {
+export interface LogFact {
   readonly kind: 'log';
   readonly broker: BrokerId;
   readonly log: Log;
@@ -70,7 +68,11 @@ export class FactReader {
   private readonly sendCounts = new Map<string, number>();
   private readonly pending = new Set<number>();
 
-  constructor(protected readonly track: TrackHandle) {}
+  /** Two clusters may place their replicas differently, so with `onlyCounts` no single partition is read. */
+  constructor(
+    private readonly track: TrackHandle,
+    private readonly onlyCounts: boolean,
+  ) {}
 
   /** Reads all frames up to `target`, and returns the keys of the facts that changed. */
   advanceTo(target: FrameIndex): readonly string[] {
@@ -83,34 +85,40 @@ export class FactReader {
       }
       const frame = this.frames[offset];
       if (frame === undefined) throw new RangeError(`no frame ${this.index}`);
-      this.read(frame);
+      if (this.onlyCounts) this.readCounts(frame);
+      else this.read(frame);
     }
     return this.changed;
   }
 
-  protected read({ event, before, after }: Frame): void {
-    const { leader, leaderEpoch, isr, highWatermark } = after.view.partition;
-    this.set('leader', { kind: 'leader', leader, signature: String(leader) });
-    this.set('isr', { kind: 'isr', isr, signature: isr.join() });
-    for (const [kind, value] of [
-      ['leaderEpoch', leaderEpoch],
-      ['highWatermark', highWatermark],
-    ] as const) {
-      this.set(kind, { kind, value, signature: String(value) });
+  private readCounts({ index }: Frame): void {
+    const { track } = this;
+    if (track.rows.hasSameCause[index] === true) return;
+    // Read the state after the whole group of frames, because the picture shows that state from the group's first frame on.
+    const situations = situationsOf(track, track.frame(groupAround(track, index).last), 'after');
+    for (const health of HEALTHS) {
+      const { length } = situations.filter(({ view }) =>
+        health === 'underReplicated' ? isUnderReplicated(view) : healthOf(view) === health,
+      );
+      this.setValue(health, length);
     }
-    for (const { brokerId, log } of after.view.brokers) this.readLog(brokerId, log, event);
-    for (const count of COMPARED_COUNTS) {
-      const total = after.view.clients?.scoreboard[count] ?? 0;
-      this.set(count, { kind: 'score', count, total, signature: String(total) });
-    }
+    const scoreboard = totalScoreboard(situations);
+    for (const score of SCORES) this.setValue(score, scoreboard[score]);
+  }
+
+  private read({ event, before, after }: Frame): void {
+    const { partition, brokers, clients } = after.view;
+    for (const kind of ['leader', 'isr', 'leaderEpoch', 'highWatermark'] as const)
+      this.setValue(kind, partition[kind]);
+    for (const { brokerId, log } of brokers) this.readLog(brokerId, log, event);
+    for (const score of SCORES) this.setValue(score, clients?.scoreboard[score] ?? 0);
     const { produceRequests } = after.history;
     if (produceRequests !== before.history.produceRequests)
       this.readRequests(produceRequests, before.history.produceRequests);
     const response = responseOf(event);
     if (response === null) return;
     this.responses += 1;
-    const signature = JSON.stringify(response);
-    this.set(`response ${this.responses}`, { kind: 'response', response, signature });
+    this.setValue('response', response, `response ${this.responses}`);
   }
 
   private readLog(broker: BrokerId, log: Log, event: SimulationEvent): void {
@@ -146,7 +154,15 @@ export class FactReader {
     }
   }
 
-  protected set(key: string, fact: Fact): void {
+  private setValue<Kind extends keyof Values>(
+    kind: Kind,
+    value: Values[Kind],
+    key: string = kind,
+  ): void {
+    this.set(key, { kind, value, signature: JSON.stringify(value) });
+  }
+
+  private set(key: string, fact: Fact): void {
     if (this.facts.get(key)?.signature === fact.signature) return;
     this.facts.set(key, fact);
     this.changed.push(key);

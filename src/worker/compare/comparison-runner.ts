@@ -1,6 +1,6 @@
 import type { FrameIndex } from '#core/ids';
 import { mapPair, positionAt, type Pair } from '#engine/comparison/axis';
-import { harmOf } from '#engine/comparison/difference';
+import { subjectOf } from '#engine/comparison/difference';
 import { findingDifferences, hasSeveralPartitions } from '#engine/comparison/differences';
 import { showsScoreboard } from '#core/scoreboard-of';
 import { finalScoreboard } from '#engine/partitions/totals';
@@ -149,9 +149,9 @@ export class ComparisonRunner {
   }
 }
 
-/** The first instant at which the runs differ in their worst harm; null if that harm is not one of records. */
+/** The first instant at which the runs differ in their worst harm; null if no instant shows that harm, as for a wait. */
 function firstStopOf({ harms: [worst] }: RunComparison, stops: ComparisonInfo['differences']) {
-  const stop = stops.find(({ differences: [first] }) => worst && harmOf(first) === worst.kind);
+  const stop = stops.find(({ differences: [first] }) => subjectOf(first) === worst?.kind);
   return stop?.at ?? null;
 }
 

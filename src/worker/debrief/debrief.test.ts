@@ -240,7 +240,7 @@ describe('a wait', () => {
   test('that a lower lag limit shortens gives the price of that limit', async () => {
     const remedy = await afterExperiment(await sandbox(), 'slowDisk').remedy();
     expect(remedy?.effect).toMatch(
-      /^With replica\.lag\.time\.max\.ms=10000, the wait is 1\d s instead of [34]\d s\.$/,
+      /^Writes paused for [34]\d s with \S+=30000, against 1\d s with replica\.lag\.time\.max\.ms=10000\.$/,
     );
     expect(remedy?.price).toContain('any follower that stalls for 10 s can leave the ISR');
   });

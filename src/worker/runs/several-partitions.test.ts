@@ -331,8 +331,7 @@ describe('a run with several partitions', () => {
     const source = { kind: 'changes', run: runId, changes: { minInsyncReplicas: '3' } } as const;
     const { comparison } = await tab.ask({ type: 'openComparison', source });
     expect(comparison.differences[0]?.differences[0]).toEqual({
-      kind: 'health',
-      health: 'belowMinIsr',
+      kind: 'belowMinIsr',
       sides: [0, 3],
     });
   });

@@ -132,7 +132,9 @@ test.each([
 
 test('a wait that began before the fault is not blamed on the fault alone', async () => {
   const outcome = await ask('follower-leaves-the-isr', 'lagging', { fault: 'crash', target: 1 });
-  expect(outcome).toMatch(/^Writes paused for 15 s with this fault, against 10 s without it\./);
+  expect(outcome).toMatch(
+    /^Writes paused for 15 s in all with this fault, against 10 s without it\./,
+  );
 });
 
 test('a setting that loses a record shows its acknowledgement, its loss and its truncation', async () => {

@@ -36,19 +36,18 @@ export function differenceBoxes(
       const lane = laneOf(layout, difference.broker);
       return lane === undefined ? [] : [grow(cellBox(columns, lane, difference.offset), 5)];
     }
-    case 'produce':
-    case 'score':
-      return card(cardBox('producer', { layout, cards }));
-    case 'health':
-      return card(cardBox('controller', { layout, cards }));
-    case 'response':
-      return card(cardBox('consumer', { layout, cards }));
+    default:
+      return card(cardBox(cardOf(difference), { layout, cards }));
   }
 }
 
 /** The same in the cluster view, where a difference is a count on a card. The ring is its border, as cards can touch the edge. */
-export function differenceCards({ kind }: Difference, cards: readonly Card[]): readonly Box[] {
-  const isProducers = kind === 'produce' || kind === 'score';
-  const name = isProducers ? 'producer' : kind === 'response' ? 'consumer' : 'controller';
-  return cards.flatMap((card) => (card.name === name ? card.box : []));
+export function differenceCards(difference: Difference, cards: readonly Card[]): readonly Box[] {
+  return cards.flatMap((card) => (card.name === cardOf(difference) ? card.box : []));
+}
+
+function cardOf({ kind }: Difference): 'producer' | 'consumer' | 'controller' {
+  if (kind === 'response') return 'consumer';
+  const isOfCluster = kind === 'offline' || kind === 'belowMinIsr' || kind === 'underReplicated';
+  return isOfCluster ? 'controller' : 'producer';
 }

@@ -18,10 +18,15 @@ export function differenceSentence(
     case 'leaderEpoch':
     case 'highWatermark':
       return t()[difference.kind](difference.sides[0], a, difference.sides[1], b);
-    case 'score':
-      return t()[`${difference.count}Count`](difference.sides[0], a, difference.sides[1], b);
-    case 'health':
-      return t()[`${difference.health}Count`](difference.sides[0], a, difference.sides[1], b);
+    case 'lost':
+    case 'duplicated':
+    case 'reordered':
+    case 'failed':
+    case 'acknowledged':
+    case 'offline':
+    case 'belowMinIsr':
+    case 'underReplicated':
+      return t()[`${difference.kind}Count`](difference.sides[0], a, difference.sides[1], b);
     case 'isr':
       return t().isr(braces(difference.sides[0]), a, braces(difference.sides[1]), b);
     case 'log':
