@@ -5,7 +5,8 @@ import { paragraph } from '#i18n/words';
 import { loadModel } from '#models/load';
 import { partitionsOf } from '#simulate/run-json';
 import { explainRun, type Explained } from '#worker/debrief/explain-run';
-import { outcomesOf, overlap, type Outcome, type OutcomeKind } from '#worker/debrief/outcomes';
+import { headlineIn, headlineOfOutcome } from '#worker/debrief/headline';
+import { outcomesOf, type OutcomeKind } from '#worker/debrief/outcomes';
 import { withProgress } from '#worker/tasks/long-task';
 import { showingProgress } from './progress';
 import type { Context } from './subcommand';
@@ -13,27 +14,13 @@ import type { Context } from './subcommand';
 /** The kinds that the help promises for `outcomes`. */
 const JSON_KINDS: readonly OutcomeKind[] = ['lost', 'duplicated', 'paused', 'stuck'];
 
-/** Writes fail during a pause, and a second copy is usually out of order too. One debrief tells both. */
-const TOLD_WITH: Partial<Record<OutcomeKind, OutcomeKind>> = {
-  failed: 'paused',
-  reordered: 'duplicated',
-};
-
 export async function debriefsOf(
   track: TrackHandle,
   isJson: boolean,
   context: Context,
 ): Promise<readonly Explained[]> {
-  const all = outcomesOf(track);
-  const isToldElsewhere = (own: Outcome): boolean =>
-    all.some(
-      (one) =>
-        one.kind === TOLD_WITH[own.kind] && one.partition === own.partition && overlap(one, own),
-    );
-  const outcomes = all.filter((one) =>
-    isJson ? JSON_KINDS.includes(one.kind) : !isToldElsewhere(one),
-  );
-  const work = explainRun(await loadModel(track.modelId), track, outcomes);
+  const outcomes = outcomesOf(track).filter(({ kind }) => !isJson || JSON_KINDS.includes(kind));
+  const work = explainRun(await loadModel(track.modelId), track, outcomes, !isJson);
   return await showingProgress(context, () => withProgress(work, 'Finding the causes…'));
 }
 
@@ -44,9 +31,9 @@ export function debriefsJson(track: TrackHandle, debriefs: readonly Explained[])
     partition: partitions[debrief.outcome.partition]?.name,
     causes: debrief.causes,
     sentences: [
-      debrief.headline,
-      ...(debrief.mechanism === null ? [] : [debrief.mechanism]),
-      ...debrief.lines.map(lineText),
+      headlineOfOutcome(track, debrief.outcome),
+      ...openingOf(debrief),
+      ...debrief.lines.map(({ text }) => text),
       ...closingOf(debrief),
     ],
     fromMs: debrief.outcome.fromMs,
@@ -55,25 +42,22 @@ export function debriefsJson(track: TrackHandle, debriefs: readonly Explained[])
 }
 
 export function debriefsText(track: TrackHandle, debriefs: readonly Explained[]): string {
-  const lines = debriefs.flatMap((debrief) => {
-    const name = track.partitionNames[debrief.outcome.partition];
-    return [
-      '',
-      name === undefined ? debrief.headline : `${name}: ${debrief.headline}`,
-      ...(debrief.mechanism === null ? [] : [debrief.mechanism]),
-      ...debrief.lines.map((line) => {
-        const clock = `${(line.atMs / 1_000).toFixed(1)} s`;
-        return `${clock.padStart(10)}  ${line.cause === null ? '     ' : 'Cause'}  ${lineText(line)}`;
-      }),
-      ...closingOf(debrief).map((sentence) => `  ${sentence}`),
-    ];
-  });
+  const lines = debriefs.flatMap((debrief) => [
+    '',
+    headlineIn(track, debrief.outcome),
+    ...openingOf(debrief),
+    ...debrief.lines.map(({ atMs, isCause, text }) => {
+      const clock = `${(atMs / 1_000).toFixed(1)} s`;
+      return `${clock.padStart(10)}  ${isCause ? 'Cause' : '     '}  ${text}`;
+    }),
+    ...closingOf(debrief).map((sentence) => `  ${sentence}`),
+  ]);
   // A control character from a file must not reach the terminal.
   return lines.map(oneLine).join('\n');
 }
 
-function lineText({ cause, share, text }: Explained['lines'][number]): string {
-  return paragraph([cause ?? '', share ?? '', text].filter((part) => part !== ''));
+function openingOf({ mechanism, outcomes }: Explained): readonly string[] {
+  return mechanism === null ? outcomes : [mechanism, ...outcomes];
 }
 
 function closingOf({ notes, recovery, remedy }: Explained): readonly string[] {

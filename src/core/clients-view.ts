@@ -63,6 +63,8 @@ export interface ProducerClientView extends ClientView {
   readonly records: readonly ProducedRecordView[];
   /** The oldest record without an outcome, which the others wait for. It can be older than all of `records`. */
   readonly oldestPending: ProducedRecordView | null;
+  /** The broker that has not yet responded to the producer's oldest request for this partition; absent if none is in flight. */
+  readonly awaitedBroker?: BrokerId;
   /** How many records have no outcome yet. */
   readonly pending: number;
   /** The newest record that failed, however long ago. */

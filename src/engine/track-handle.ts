@@ -15,7 +15,7 @@ import { causeIn, rowsBefore, spreadRows } from './partitions/partition-rows';
 import type { Violation } from './record-frame';
 import { emptyRows, lowestLogEnd, truncateRows, type Rows } from './rows';
 import { currentSituation } from './situations';
-import { stepUpTo, type Story } from './story/step';
+import type { Story } from './story/step';
 import {
   blockOf,
   createTrack,
@@ -143,8 +143,6 @@ function handleOf<State>(
   let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
   const stateAfter = (frame: FrameIndex): State => {
     if (frame === frameCount(track) - 1) return track.head.state;
-    const entry = stepUpTo(track.story, frame);
-    if (entry?.to === frame && entry.state !== undefined) return entry.state as State;
     // Cache the states of a whole slice, because a user asks several questions about one frame, and a debrief about its neighbours.
     if (asked.states[frame - asked.from] === undefined) asked = statesAround(track, model, frame);
     return asked.states[frame - asked.from] as State;

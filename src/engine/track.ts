@@ -390,6 +390,7 @@ function record<State>(
     firstFrame: track.commandStarts[commandNumber] ?? firstFrameOfNewCommand(track, commandNumber),
     runsClock: isWait(command),
     isLive: isLive(command),
+    view: track.head.view,
   };
   const { end, endsCommand } = observeSlice(model, track.head, slice, {
     isRecording: onFrame === undefined,

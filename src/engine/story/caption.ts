@@ -1,7 +1,8 @@
 /** A generated caption, for a picture that no author has captioned. */
 import { isWait } from '#core/command';
 import type { FrameIndex } from '#core/ids';
-import { paragraph } from '#i18n/words';
+import { roundedDuration } from '#i18n/words';
+import t from '#texts/step-words';
 import { timeOf } from '../frame-at-time';
 import { mostImportant } from '../importance';
 import { groupSentence } from '../partitions/group-sentence';
@@ -9,11 +10,24 @@ import { showsWholeCluster } from '../playback/resting-flights';
 import { NEWS_MS, type Stretch } from '../stretch';
 import type { TrackHandle } from '../track-handle';
 import { clusterStateAt } from './cluster-state';
-import { byGravity, concernsPartition, stepsBack, stepsIn, type StoryStep } from './step';
-import { textOfStep } from './step-text';
+import type { Statement } from './statement';
+import {
+  byGravity,
+  concernsPartition,
+  keyEventsIn,
+  stepsBack,
+  stepsIn,
+  STATES,
+  type StepKind,
+  type StoryStep,
+} from './step';
+import { statementsOf } from './step-statements';
+import { textOf } from './words/text-of';
 
 export interface Caption {
   readonly text: string;
+  /** What the text says; absent if it is only the model's sentence for the event of `frame`. */
+  readonly statements?: readonly Statement[];
   /** The frame whose event the caption describes; null if it describes the state of the cluster. */
   readonly frame: FrameIndex | null;
   /** The step that the caption describes, if it describes one. */
@@ -32,7 +46,7 @@ export function captionAt(track: TrackHandle, frame: FrameIndex): Caption {
     const isRecent = timeOf(track, frame) - timeOf(track, step.shownAt) <= NEWS_MS;
     const isNews = step.to === frame || (isClock ? isRecent : step.to >= from);
     if (!isNews) break;
-    if (concernsPartition(step, track.partition)) return captionOfStep(track, step);
+    if (concernsPartition(step, track.partition)) return captionOfStep(track, step, frame);
   }
   // The opening event's sentence is about the first partition, so a handle for a single partition describes its state instead.
   const isOpeningOfOne =
@@ -42,24 +56,40 @@ export function captionAt(track: TrackHandle, frame: FrameIndex): Caption {
     : captionOfEvents(track, { from, to: frame + 1 });
 }
 
-/**
- * The caption of a stretch of frames: its most serious step. If the leader or the ISR changed after that step, the state at the
- * stretch's end replaces the explanation, unless one command did both.
- */
+const NEW_LEADER: readonly StepKind[] = ['election', 'leaderless'];
+
+/** The kinds of key event after which a step's headline may no longer be true. For any other step, that is a new leader. */
+const OVERTAKEN_BY: Partial<Record<StepKind, readonly StepKind[]>> = {
+  shrink: ['shrink', 'expand', ...NEW_LEADER],
+  expand: ['shrink', 'expand', ...NEW_LEADER],
+  stall: ['advance', ...NEW_LEADER],
+  fault: ['repair'],
+  repair: ['fault'],
+};
+
+/** The caption at the end of a stretch of frames: its most serious step. One that a later step has overtaken is told as past. */
 export function captionOfStretch(track: TrackHandle, stretch: Stretch): Caption {
-  const steps = stepsIn(track.story, stretch.from - 1, stretch.to - 1).filter((step) =>
+  const end = stretch.to - 1;
+  const steps = stepsIn(track.story, stretch.from - 1, end).filter((step) =>
     concernsPartition(step, track.partition),
   );
   const [gravest] = steps.toReversed().sort((one, other) => byGravity(one.main, other.main));
   if (gravest === undefined) return captionOfEvents(track, stretch);
-  const caption = captionOfStep(track, gravest);
-  const [before, now] = [gravest.to, stretch.to - 1].map((at) => rolesAt(track, at));
-  const isOneCommand =
-    gravest.isCommanded &&
-    track.commandNumberOf(gravest.to) === track.commandNumberOf(stretch.to - 1);
-  if (before === now || isOneCommand) return caption;
-  const { headline } = textOfStep(track, gravest);
-  return { ...caption, text: paragraph([headline, stateAt(track, stretch.to - 1).text]) };
+  const { kind, frame } = gravest.main;
+  const isOvertaken = steps
+    .slice(steps.indexOf(gravest) + 1)
+    .flatMap((step) => keyEventsIn(step, track.partition))
+    .some((later) => (OVERTAKEN_BY[kind] ?? NEW_LEADER).includes(later.kind));
+  if (!isOvertaken || STATES.includes(kind)) return captionOfStep(track, gravest, end);
+  const headline = statementsOf(track, gravest).slice(0, 1);
+  const now = clusterStateAt(track, end);
+  const ms = timeOf(track, end) - timeOf(track, frame);
+  const text = t().overtaken(
+    ms === 0 ? null : roundedDuration(ms),
+    textOf(track, headline),
+    now.text,
+  );
+  return { text, statements: [...headline, ...now.statements], frame, step: gravest };
 }
 
 /** The sentence of a stretch's most important event, or the state of the cluster if only time has passed. */
@@ -76,14 +106,14 @@ export function sentenceAt(track: TrackHandle, index: FrameIndex): string {
   return track.sentenceOf(event, before.view, after.view);
 }
 
-function captionOfStep(track: TrackHandle, step: StoryStep): Caption {
-  return { text: textOfStep(track, step).text, frame: step.main.frame, step };
+/** A step that only describes a state is replaced by the cluster's state once that state has ended. */
+function captionOfStep(track: TrackHandle, step: StoryStep, at: FrameIndex): Caption {
+  const statements = statementsOf(track, step, at);
+  if (statements.length === 0) return stateAt(track, at);
+  return { text: textOf(track, statements), statements, frame: step.main.frame, step };
 }
 
 function stateAt(track: TrackHandle, frame: FrameIndex): Caption {
-  return { text: clusterStateAt(track, frame).text, frame: null };
-}
-
-function rolesAt({ rows }: TrackHandle, frame: FrameIndex): string {
-  return [rows.leaders[frame], rows.isrMasks[frame], rows.underReplicated[frame]].join();
+  const { text, statements } = clusterStateAt(track, frame);
+  return { text, statements, frame: null };
 }

@@ -4,32 +4,35 @@
  * - It repeats one of that step's key events, in the same partition or in another.
  * - It is the controller's response to that step's proposal.
  * - The same command or the same decision of the controller caused both.
+ * - It is the acknowledgement of what that step has committed.
  * - With several partitions, the cluster view shows both in one picture.
  */
 import type { EventType } from '#core/event';
 import { firstIndex } from '#core/first-index';
-import type { FrameIndex, PartitionIndex } from '#core/ids';
+import { isClientRequest, type FrameIndex, type PartitionIndex } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import { viewOfPartition } from '#core/model';
+import type { ClusterView } from '#core/view';
 import { IMPORTANCE } from '../importance';
 import { rowsBefore } from '../partitions/partition-rows';
 import type { Recorded } from '../record-frame';
 import { concernedBy, type ObservedFrame } from '../situations';
 import type { TimelineModel } from '../timeline-model';
 import {
-  deposedLeadersIn,
   findChanges,
   foundInEvent,
   hasStalled,
   LASTING_MS,
+  unexplainedWait,
   type Found,
   type PartitionChange,
 } from './key-events';
+import { NO_MEMORY, remembering, UNTOUCHED, FAILURES } from './memory';
+import { ACKNOWLEDGED, resultIn } from './results';
 import {
   mainOf,
   type KeyEvent,
   type Memory,
-  type PartitionMemory,
   type StepKind,
   type StoryEntry,
   type StoryStep,
@@ -47,9 +50,6 @@ const DECISIONS: readonly StepKind[] = [
   'expand',
   'reassignment',
 ];
-const FAILURES: readonly StepKind[] = ['rejection', 'failure'];
-/** Steps of these kinds keep the list of reported failures, so a request that still fails in the same way makes no new step. */
-const KEEP_FAILURES: readonly StepKind[] = [...FAILURES, 'fenced', 'repair', 'stall', 'proposal'];
 /** The events by which brokers learn of the controller's decision. They extend its step. */
 const ECHOES: readonly EventType[] = [
   'IsrCommitted',
@@ -59,18 +59,13 @@ const ECHOES: readonly EventType[] = [
 ];
 const SENDS: readonly EventType[] = ['RecordSent', 'ProduceSent', 'RecordsAppended'];
 
-const NO_MEMORY: Memory = { hasCommitted: false, partitions: [], failures: [] };
-const UNTOUCHED: PartitionMemory = {
-  watermark: 'moving',
-  electedMs: -Infinity,
-  hasTwoLeaders: false,
-};
-
 /** The command that is being recorded. */
 export interface RecordedCommand {
   readonly firstFrame: FrameIndex;
   readonly runsClock: boolean;
   readonly isLive: boolean;
+  /** The whole view before the frames that are being recorded. */
+  readonly view: ClusterView;
 }
 
 /** Begins or extends a step of the story if the track's newest frame calls for it. That frame's rows must be recorded already. */
@@ -88,7 +83,7 @@ export function tellFrame<State>(
   const index = rows.kinds.length - 1;
   const newest = story.at(-1);
   const memory = newest?.memory ?? NO_MEMORY;
-  const keyEvents = keyEventsOf(track, model, frame, memory).filter(
+  const keyEvents = keyEventsOf(track, model, frame, memory, command.view).filter(
     (each) => !command.runsClock || !isOldNews(each, newest, memory),
   );
   const isInScene = ({ main }: StoryStep): boolean =>
@@ -99,7 +94,7 @@ export function tellFrame<State>(
       isDecision(newest.main) &&
       ECHOES.includes(frame.event.type) &&
       isInScene(newest);
-    if (isEcho) story.push({ ...newest, to: index, shownAt: index, state: undefined });
+    if (isEcho) story.push({ ...newest, to: index, shownAt: index });
     return;
   }
   // A disk that fails by itself halts its broker at once, and both belong to one step.
@@ -107,7 +102,7 @@ export function tellFrame<State>(
   const isSameCause = command.runsClock
     ? (frame.partitions?.hasSameCause === true || isHalting) &&
       rows.nowMs[newest?.to ?? -1] === rows.nowMs[index]
-    : (newest?.to ?? -1) >= command.firstFrame || isAfterRepair(newest, frame.after);
+    : (newest?.to ?? -1) >= command.firstFrame || isAfterRepair(newest, keyEvents);
   const joins =
     newest &&
     (isInGroupOf(track, newest.to) ||
@@ -124,22 +119,19 @@ export function tellFrame<State>(
           previous: story.length - 1,
         };
   const extended = { ...step, to: index, keyEvents: all, main };
-  const isRepeat = joins === true && all.length === newest.keyEvents.length;
   story.push({
     ...extended,
     shownAt: isInScene(extended) ? index : step.shownAt,
     memory: keyEvents.reduce(remembering, memory),
-    state: isRepeat ? undefined : frame.state,
   });
 }
 
-/**
- * Whether `step` is a repair that another command follows in the same ms, so that both share a step. That is never so in
- * MiniKafka, in which commands take no time at all.
- */
-function isAfterRepair(step: StoryStep | undefined, { view }: Situation): boolean {
-  const isRepair = step?.isCommanded === true && step.main.kind === 'repair';
-  return isRepair && view.capabilities.network && step.main.after.view.nowMs === view.nowMs;
+/** Whether a repair follows another in the same ms, so that both share a step. In MiniKafka, no command takes any time. */
+function isAfterRepair(step: StoryStep | undefined, [next]: readonly KeyEvent[]): boolean {
+  if (step?.isCommanded !== true || step.main.kind !== 'repair' || next?.kind !== 'repair')
+    return false;
+  const { capabilities, nowMs } = next.after.view;
+  return capabilities.network && step.main.after.view.nowMs === nowMs;
 }
 
 /** Whether the newest frame is in the same group as frame `earlier`, so that the cluster view shows both in one picture. */
@@ -154,6 +146,7 @@ function keyEventsOf<State>(
   model: TimelineModel<State>,
   { event, state, before, after, partitions }: ObservedFrame<State>,
   memory: Memory,
+  given: ClusterView,
 ): readonly KeyEvent[] {
   const { rows } = track;
   const frame = rows.kinds.length - 1;
@@ -168,12 +161,13 @@ function keyEventsOf<State>(
     around: { before: Situation; after: Situation },
   ): void => {
     const whole = { view: wholeView(partition), history: around.after.history };
-    const views = partitions?.after.situations.map(({ view }) => view) ?? [whole.view];
+    const situations = partitions?.after.situations.with(partition ?? 0, whole) ?? [whole];
     const { before } = around;
-    keyEvents.push({ ...found, count, frame, partition, event, before, after: whole, views });
+    keyEvents.push({ ...found, count, frame, partition, event, before, after: whole, situations });
   };
 
-  const ofEvent = foundInEvent(event, importance, () => wholeView(own));
+  const ofEvent =
+    foundInEvent(event, importance, () => wholeView(own)) ?? resultIn(event, given, frame);
   if (ofEvent !== null) add(ofEvent, own, { before, after });
   const { first, end } = concernedBy(event, Math.max(1, track.partitions.length));
   for (let partition = first; partition < end; partition += 1) {
@@ -185,10 +179,12 @@ function keyEventsOf<State>(
     };
     const found: Found[] = [];
     findChanges(found, change, memory.hasCommitted);
-    // A stall has no event of its own, so it is attached to a frame that has nothing else to report.
+    // A stall or a wait has no event of its own, so it is attached to a frame that has nothing else to report.
     const isFree = ofEvent === null && found.length === 0 && !ECHOES.includes(event.type);
     if (isFree && hasStalled(change, (...asked) => hasWaited(track, partition, ...asked)))
       found.push({ kind: 'stall', key: '' });
+    const wait = isFree && found.length === 0 ? unexplainedWait(change) : null;
+    if (wait !== null) found.push(wait);
     for (const each of found) add(each, partition, change);
   }
   return keyEvents;
@@ -212,10 +208,16 @@ function hasWaited(
   );
 }
 
-/** Whether a key event repeats a failure or a rejected proposal that was already reported. Otherwise every retry would make a step. */
+/**
+ * Whether a key event repeats a failure or a rejected proposal that was already reported. Otherwise every retry would make a step.
+ * The end of a write or of a person's request is always news.
+ */
 function isOldNews(keyEvent: KeyEvent, newest: StoryEntry | undefined, memory: Memory): boolean {
   const isInNewest = newest?.keyEvents.some((each) => isRepeat(each, keyEvent)) === true;
   if (keyEvent.kind === 'proposal') return isInNewest && newest.main.rejection !== undefined;
+  const { event } = keyEvent;
+  if (event.type === 'RecordFailed' || ('request' in event && !isClientRequest(event.request)))
+    return false;
   return (
     FAILURES.includes(keyEvent.kind) &&
     memory.failures.includes(keyEvent.key) &&
@@ -230,6 +232,13 @@ function isRepeat(one: KeyEvent, other: KeyEvent): boolean {
 function belongsTo({ keyEvents, main }: StoryStep, next: KeyEvent, isSameCause: boolean): boolean {
   const { kind, key, partition, event, rejection } = next;
   const own = keyEvents.filter((each) => each.partition === partition);
+  const { capabilities, nowMs } = next.after.view;
+  const hasResult = kind === 'result' || main.kind === 'result';
+  if (hasResult && !capabilities.network) return isSameCause;
+  if (kind === 'result') {
+    const isAlike = main.kind === kind ? main.key === key : isOfCommit(main, next);
+    return isAlike && nowMs - main.after.view.nowMs <= SCENE_MS;
+  }
   if (own.some((each) => isRepeat(each, next))) return true;
   const isResponse =
     rejection?.request === 'alterPartition' ||
@@ -246,8 +255,14 @@ function belongsTo({ keyEvents, main }: StoryStep, next: KeyEvent, isSameCause: 
   // The step has nothing about this partition yet. The event joins it if the same thing happened in another partition.
   if (rejection !== undefined || kind === 'failure') return main.kind === kind && main.key === key;
   if (kind === 'stall' || kind === 'advance') return main.kind === kind;
-  const isSoon = next.after.view.nowMs - main.after.view.nowMs <= LASTING_MS;
+  if (kind === 'wait') return main.kind === kind && main.key === key;
+  const isSoon = nowMs - main.after.view.nowMs <= LASTING_MS;
   return isSoon && keyEvents.some((each) => each.kind === kind && isSameChange(each, next));
+}
+
+function isOfCommit({ kind, partition }: KeyEvent, result: KeyEvent): boolean {
+  const isCommit = kind === 'commit' || kind === 'advance';
+  return isCommit && partition === result.partition && result.key.startsWith(ACKNOWLEDGED);
 }
 
 function isDecision({ kind }: KeyEvent): boolean {
@@ -276,10 +291,11 @@ function withKeyEvent(all: readonly KeyEvent[], next: KeyEvent): readonly KeyEve
   const first = all[at];
   if (first === undefined) return [...all, next];
   // A rejection and its arrival at the sender are two events about one request, so count only the first.
-  const count = first.count + (isArrival(next) ? 0 : next.count);
-  if (first.rejection === undefined) return all.with(at, { ...first, count });
+  if (isArrival(next) && !isArrival(first)) return all;
+  const repeated = { ...first, count: first.count + next.count, last: { frame: next.frame } };
+  if (first.rejection === undefined) return all.with(at, repeated);
   const senders = [...new Set([...first.rejection.senders, ...(next.rejection?.senders ?? [])])];
-  return all.with(at, { ...first, count, rejection: { ...first.rejection, senders } });
+  return all.with(at, { ...repeated, rejection: { ...first.rejection, senders } });
 }
 
 function isArrival({ event }: KeyEvent): boolean {
@@ -299,29 +315,4 @@ function firstFrameOf(
   const earliest = Math.max(free, command.firstFrame);
   const sinceMs = (nowMs[frame] ?? 0) - LEAD_IN_MS;
   return firstIndex(earliest, frame, (at) => (nowMs[at] ?? 0) >= sinceMs);
-}
-
-function remembering(memory: Memory, { kind, key, partition, views }: KeyEvent): Memory {
-  const isOfWatermark = kind === 'stall' || kind === 'advance' || kind === 'commit';
-  const isFailure = FAILURES.includes(kind);
-  const partitions = views.map((view, index): PartitionMemory => {
-    const known = memory.partitions[index] ?? UNTOUCHED;
-    const is = (wanted: StepKind): boolean => kind === wanted && partition === index;
-    const isNews = !isOfWatermark && !isFailure && known.watermark === 'resumed';
-    let watermark = isNews ? 'moving' : known.watermark;
-    if (is('stall')) watermark = 'stalled';
-    if (is('advance')) watermark = known.watermark === 'stalled' ? 'resumed' : 'moving';
-    if (is('election')) watermark = 'elected';
-    return {
-      watermark,
-      electedMs: is('election') ? view.nowMs : known.electedMs,
-      hasTwoLeaders: (is('twoLeaders') || known.hasTwoLeaders) && deposedLeadersIn(view).length > 0,
-    };
-  });
-  const kept = KEEP_FAILURES.includes(kind) ? memory.failures : [];
-  return {
-    hasCommitted: memory.hasCommitted || kind === 'commit' || kind === 'advance',
-    partitions,
-    failures: isFailure && !kept.includes(key) ? [...kept, key] : kept,
-  };
 }

@@ -31,7 +31,7 @@ function goalsMetBy({ kind, event, rejection, before, after }: KeyEvent): readon
         ? [kind]
         : [];
     case 'truncation':
-      return event.type === 'LogTruncated' && event.cause === 'lostLog' ? [] : [kind];
+      return event.type === 'LogTruncated' && event.cause !== 'lostLog' ? [kind] : [];
     case 'stall':
     case 'shrink':
     case 'expand':

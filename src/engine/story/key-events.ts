@@ -1,6 +1,6 @@
 /** Finds the key events of a story. These functions run for every recorded frame, so their first tests are cheap. */
 import type { SimulationEvent } from '#core/event';
-import { isOfRecords } from '#core/harms';
+import { isOfRecords, openWaits } from '#core/harms';
 import type { BrokerId, EndPoint, Ms } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import { isReplicaOffline } from '#core/log-dir-view';
@@ -12,7 +12,10 @@ import type { KeyEvent, PartitionMemory, Rejection } from './step';
 /** A condition that no fault explains gets a step only once it has lasted this long. Most such conditions pass within a few ms. */
 export const LASTING_MS = 1_000;
 
-export type Found = Pick<KeyEvent, 'kind' | 'key' | 'rejection' | 'harm'> & {
+/** A wait that goes on for this long after a change, such as an election, gets a step of its own. */
+const LONG_WAIT_MS = 5_000;
+
+export type Found = Pick<KeyEvent, 'kind' | 'key' | 'rejection' | 'harm' | 'flaps'> & {
   readonly count?: number;
 };
 
@@ -57,7 +60,10 @@ export function foundInEvent(
     const { request, error } = rejection;
     const kind = error === 'FENCED_LEADER_EPOCH' ? 'fenced' : 'rejection';
     // The key separates a write that fails after its append from one that is rejected with the same error.
-    return { kind, key: `${request} ${error} ${event.type === 'ProduceFailed'}`, rejection };
+    const key = `${request} ${error} ${event.type === 'ProduceFailed'}`;
+    // The fetches that two brokers reject are two stories.
+    const isOfFetch = event.type === 'FetchAnswered' || event.type === 'FetchFailed';
+    return { kind, key: isOfFetch ? `${key} ${event.leader}` : key, rejection };
   }
   const kind = kindOf(event, importance);
   if (event.type === 'IsrChangeProposed')
@@ -67,6 +73,7 @@ export function foundInEvent(
 
 function kindOf(event: SimulationEvent, importance: Importance): Found['kind'] | null {
   if (event.type === 'MessageChanged' && event.change === 'delivered') return 'repair';
+  if (event.type === 'LogStartAdvanced' && event.cause === 'behindLeader') return 'truncation';
   if (importance < IMPORTANCE.metadata) return null;
   if (event.type === 'LogTruncated') return 'truncation';
   if (event.type === 'RecordMisplaced') return 'duplicate';
@@ -74,7 +81,7 @@ function kindOf(event: SimulationEvent, importance: Importance): Found['kind'] |
   if (event.type === 'ProduceAbandoned' && event.lostValues !== undefined) return null;
   // An operator's election concerns every partition, and most need none.
   if (event.type === 'ElectionAnswered' && event.partition !== undefined)
-    return event.error === null || event.error === 'ELECTION_NOT_NEEDED' ? null : 'failure';
+    return event.error === 'ELECTION_NOT_NEEDED' ? 'result' : event.error && 'failure';
   if (importance === IMPORTANCE.failure) return 'failure';
   if (importance === IMPORTANCE.fault || importance === IMPORTANCE.zone)
     return isRepair(event) ? 'repair' : 'fault';
@@ -89,7 +96,7 @@ function kindOf(event: SimulationEvent, importance: Importance): Found['kind'] |
 /** Errors that do not count as a rejection: a broken connection, and a sequence error, which only follows another record's failure. */
 const FOLLOW_UP_ERRORS = ['NETWORK_EXCEPTION', 'OUT_OF_ORDER_SEQUENCE_NUMBER'];
 
-/** The rejection that an event reports, or null. A fetch counts only if it is fenced, because most elections make fetches fail once. */
+/** The rejection that an event reports, or null. A fetch counts only if it is fenced or out of range, because most elections make fetches fail once. */
 function rejectionIn(event: SimulationEvent, wholeView: () => ClusterView): Rejection | null {
   if (event.type === 'LeaderDiscovered') {
     // The rejection of a simulated consumer's fetch has no frame of its own.
@@ -127,7 +134,7 @@ function rejectionIn(event: SimulationEvent, wholeView: () => ClusterView): Reje
     case 'AlterPartitionFailed':
       return isFenced ? of('alterPartition', event.leader) : null;
     case 'FetchAnswered':
-      return isFenced ? of('fetch', event.follower) : null;
+      return isFenced || error === 'OFFSET_OUT_OF_RANGE' ? of('fetch', event.follower) : null;
     case 'FetchFailed':
       return isFenced ? of('fetch', event.broker) : null;
     default:
@@ -152,7 +159,13 @@ export function findChanges(found: Found[], change: PartitionChange, hasCommitte
     found.push({ kind, key: String(is.leaderEpoch) });
   } else if (!isSame(was.isr, is.isr)) {
     const kind = without(was.isr, is.isr).length > 0 ? 'shrink' : 'expand';
-    found.push({ kind, key: `${was.isr.join()} ${is.isr.join()}` });
+    const flaps = Object.entries(withMoves(memory.isrMoves, was.isr, is.isr))
+      .map(([broker, moves]) => ({ broker: Number(broker), ...moves }))
+      .find(
+        ({ broker, shrinks }) =>
+          shrinks > 1 && was.isr.includes(broker) !== is.isr.includes(broker),
+      );
+    found.push({ kind, key: `${was.isr.join()} ${is.isr.join()}`, ...(flaps && { flaps }) });
   }
   if (!isSame(was.replicas, is.replicas) || was.removing?.length !== is.removing?.length)
     found.push({ kind: 'reassignment', key: `${is.replicas.join()} ${is.removing?.join()}` });
@@ -178,6 +191,37 @@ export function findChanges(found: Found[], change: PartitionChange, hasCommitte
       found.push({ kind: 'stepDown', key: String(event.broker) });
   } else if (found.length === 0 && hasLastingDeposedLeader(change))
     found.push({ kind: 'twoLeaders', key: String(is.leaderEpoch) });
+}
+
+/** Counts the brokers that have left or joined an ISR. */
+export function withMoves(
+  known: PartitionMemory['isrMoves'],
+  was: readonly BrokerId[],
+  is: readonly BrokerId[],
+): PartitionMemory['isrMoves'] {
+  const moves = { ...known };
+  for (const broker of [...without(was, is), ...without(is, was)]) {
+    const { shrinks = 0, expansions = 0 } = known[broker] ?? {};
+    moves[broker] = is.includes(broker)
+      ? { shrinks, expansions: expansions + 1 }
+      : { shrinks: shrinks + 1, expansions };
+  }
+  return moves;
+}
+
+/** A long wait that no step has explained since the partition last changed; null if there is none. */
+export function unexplainedWait({
+  after: { view, history },
+  memory,
+}: PartitionChange): Found | null {
+  const { behind, requestsWaitMs } = history.harms;
+  const sinceMs = view.clients?.scoreboard.outageSinceMs ?? requestsWaitMs ?? behind?.sinceMs;
+  const latestMs = view.nowMs - LONG_WAIT_MS;
+  if (sinceMs === undefined || memory.changedMs > latestMs) return null;
+  const wait = openWaits(history.harms, view).find(
+    ({ kind, fromMs }) => fromMs <= latestMs && !memory.explainedWaits.includes(kind),
+  );
+  return wait === undefined ? null : { kind: 'wait', key: wait.kind };
 }
 
 /** The running brokers that still act as the leader, while another one has taken over. */

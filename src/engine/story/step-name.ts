@@ -8,12 +8,19 @@ import { keyEventsIn, mainOf, type StoryStep } from './step';
 export function nameOfStep(step: StoryStep, partition: PartitionIndex | null = null): string {
   const keyEvents = keyEventsIn(step, partition);
   const main = mainOf(keyEvents);
-  const { kind, event, after, rejection } = main;
+  const { kind, key, event, after, rejection, flaps } = main;
   switch (kind) {
     case 'election':
       return keyEvents.some((each) => each.kind === kind && each !== main)
         ? t().elections
         : t().election(after.view.partition.leader ?? '?');
+    case 'shrink':
+    case 'expand':
+      return flaps === undefined ? t()[kind] : t().flapping;
+    case 'wait':
+      return key === 'stuck' ? t().consumerStuck : t().writesWait;
+    case 'result':
+      return nameOfResult(event);
     case 'stepDown':
       return t().stepDown('broker' in event ? (event.broker ?? '?') : '?');
     case 'duplicate':
@@ -34,6 +41,24 @@ export function nameOfStep(step: StoryStep, partition: PartitionIndex | null = n
       return event.type === 'LogStartAdvanced' ? t().recordsDeleted : t().setting;
     default:
       return t()[kind];
+  }
+}
+
+function nameOfResult(event: SimulationEvent): string {
+  switch (event.type) {
+    case 'ProduceAcknowledged':
+    case 'RecordAcknowledged':
+      return event.acks === '0' ? t().writeSent : t().writeDone;
+    case 'ProduceWaiting':
+      return t().writesWait;
+    case 'ClientAnswered':
+    case 'RecordsRead':
+    case 'RecordsPolled':
+      return t().read;
+    case 'FollowerFetched':
+      return t().fetch;
+    default:
+      return event.type === 'RunEnded' ? t().waitEnds : t().result;
   }
 }
 

@@ -1,8 +1,7 @@
 import type { SimulationEvent } from '#core/event';
-import type { RecordHarm } from '#core/harms';
+import type { RecordHarm, Wait } from '#core/harms';
 import type { BrokerId, FrameIndex, Ms, PartitionIndex } from '#core/ids';
 import type { Situation } from '#core/invariant';
-import type { ClusterView } from '#core/view';
 import { lastUpTo } from '../last-up-to';
 
 /** What a step can be about, the most serious first. */
@@ -23,6 +22,8 @@ export const STEP_KINDS = [
   'fault',
   'repair',
   'stall',
+  /** Writes or a consumer have waited for long, and no step since the last change has said why. */
+  'wait',
   /** The high watermark moves again after a stall or an election. */
   'advance',
   'stepDown',
@@ -31,7 +32,12 @@ export const STEP_KINDS = [
   'setting',
   /** The run's first commit. */
   'commit',
+  /** What came of a person's command, such as the response to a read, if it changed nothing else. */
+  'result',
 ] as const;
+
+/** The kinds of step that report a lasting state, and no event. */
+export const STATES: readonly StepKind[] = ['twoLeaders', 'wait'];
 
 export type StepKind = (typeof STEP_KINDS)[number];
 
@@ -47,14 +53,24 @@ export interface KeyEvent {
   /** The situation before the event, in its partition or else in the first. It is kept so that writing a caption needs no replay. */
   readonly before: Situation;
   readonly after: Situation;
-  /** The view of every partition after the event. Like `before`, these can be the model's cheaper outlines. */
-  readonly views: readonly ClusterView[];
+  /** The situation of every partition after the event. Like `before`, those of other partitions can be the model's cheaper outlines. */
+  readonly situations: readonly Situation[];
   /** Present only if the event is a rejected request. */
   readonly rejection?: Rejection;
   /** How often the event happened in its step. For a loss, how many records were lost. */
   readonly count: number;
+  /** The newest repeat, if the event has any. */
+  readonly last?: { readonly frame: FrameIndex };
+  /** For an ISR change: a broker that has left the ISR more than once since the last fault or repair. */
+  readonly flaps?: IsrMoves & { readonly broker: BrokerId };
   /** For a loss: the harm to the first lost record. */
   readonly harm?: RecordHarm;
+}
+
+/** How often a broker has left and joined an ISR. */
+export interface IsrMoves {
+  readonly shrinks: number;
+  readonly expansions: number;
 }
 
 export interface Rejection {
@@ -86,6 +102,11 @@ export interface PartitionMemory {
   readonly watermark: 'moving' | 'stalled' | 'resumed' | 'elected';
   readonly electedMs: Ms;
   readonly hasTwoLeaders: boolean;
+  /** By broker, since the last fault or repair. */
+  readonly isrMoves: Readonly<Record<BrokerId, IsrMoves>>;
+  /** When the last step came after which a wait could have ended, and the kinds of wait that have been explained since. */
+  readonly changedMs: Ms;
+  readonly explainedWaits: readonly Wait['kind'][];
 }
 
 export interface Memory {
@@ -99,8 +120,6 @@ export interface Memory {
 /** One version of a step: the step as it was at frame `to`, with what the story remembered then. */
 export interface StoryEntry extends StoryStep {
   readonly memory: Memory;
-  /** The model's state after frame `to`, kept so that "Why not" needs no replay. Undefined if that frame added no new key event. */
-  readonly state: unknown;
 }
 
 /**
@@ -160,16 +179,10 @@ export function byGravity(one: { kind: StepKind }, other: { kind: StepKind }): n
   return STEP_KINDS.indexOf(one.kind) - STEP_KINDS.indexOf(other.kind);
 }
 
-/**
- * The key event for a step's headline: a fault or a repair if there is one, because it is the cause, and otherwise the most
- * serious.
- */
+/** The key event for a step's headline: the first fault or repair, because it is the cause, and otherwise the most serious. */
 export function mainOf(keyEvents: readonly KeyEvent[]): KeyEvent {
   const [gravest] = keyEvents.toSorted(byGravity);
-  const [fault, repair] = ['fault', 'repair'].map((one) =>
-    keyEvents.find(({ kind }) => kind === one),
-  );
-  const main = fault ?? repair ?? gravest;
+  const main = keyEvents.find(({ kind }) => kind === 'fault' || kind === 'repair') ?? gravest;
   if (main === undefined) throw new RangeError('a step has no key event');
   return main;
 }

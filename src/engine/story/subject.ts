@@ -11,6 +11,7 @@ import type { Rejection, StepKind, StoryStep } from './step';
 const HIGHLIGHTS: Partial<Record<StepKind, readonly Highlight[]>> = {
   commit: ['highWatermark', 'produce', 'fetch', 'fetchResponse'],
   stall: ['highWatermark', 'lag', 'produce', 'fetch', 'fetchResponse', 'network'],
+  wait: ['producer', 'consumer', 'highWatermark', 'network'],
   advance: ['highWatermark', 'fetch', 'fetchResponse'],
   twoLeaders: ['leaderEpoch', 'network'],
   election: ['leaderEpoch', 'controller', 'metadata', 'heartbeats'],

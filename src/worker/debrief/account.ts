@@ -1,31 +1,47 @@
 /** All that a debrief says about an outcome after its headline. */
+import { isEqual } from 'es-toolkit';
 import { timeOf } from '#engine/frame-at-time';
 import type { TrackHandle } from '#engine/track-handle';
 import { roundedDuration } from '#i18n/words';
 import t from '#texts/debrief-outcomes';
 import type { Account } from '../protocol';
 import { FAULTS_TRIED_MAX, type Verdict } from './causes';
+import { afterwardsOf, headlineIn } from './headline';
+import { causesToTell, lineInWords, linesOf } from './lines';
 import { mechanismOf } from './mechanism';
 import { recoveryText, type Recovery } from './recovery';
-import { type Step } from './step';
-import { faultStep, linesOf } from './story';
+import { wordsOf, type DebriefStatement } from './statement';
 
+/** Whether two outcomes are told together, because they have the same causes. */
+export function shareCauses(run: TrackHandle, one: Verdict, other: Verdict): boolean {
+  const [own, others] = [one, other].map((verdict) =>
+    causesToTell(run, verdict).map(({ position }) => position),
+  );
+  return own !== undefined && own.length > 0 && isEqual(own, others);
+}
+
+/** The account of an outcome, with the statements that its words come from. `alike` are other outcomes with the same causes. */
 export function accountOf(
   run: TrackHandle,
   verdict: Verdict,
-  { steps, recovery }: { steps: readonly Step[]; recovery: Recovery | null },
-): Account {
-  return {
-    mechanism: mechanismOf(run, verdict.outcome) ?? directCauseOf(run, verdict),
-    lines: linesOf(run, steps),
+  { alike, recovery }: { alike: readonly Verdict[]; recovery: Recovery | null },
+): { readonly account: Account; readonly statements: readonly DebriefStatement[] } {
+  const { outcome } = verdict;
+  const mechanism = mechanismOf(run, outcome);
+  const lines = linesOf(run, verdict);
+  const afterwards = afterwardsOf(run, outcome);
+  const account = {
+    mechanism: mechanism === undefined ? null : wordsOf(run, [mechanism]),
+    outcomes: [
+      ...afterwards.map((statement) => wordsOf(run, [statement])),
+      ...alike.map((other) => headlineIn(run, other.outcome)),
+    ],
+    lines: lines.map((line) => lineInWords(run, line)),
     notes: notesOf(run, verdict),
-    recovery: recovery === null ? null : recoveryText(run, verdict.outcome, recovery),
+    recovery: recovery === null ? null : recoveryText(recovery),
   };
-}
-
-function directCauseOf(run: TrackHandle, { causes }: Verdict): string | null {
-  const cause = causes.at(-1);
-  return cause === undefined ? null : faultStep(run, cause.fault, 'cause').text;
+  const told = lines.map(({ statement }) => statement);
+  return { account, statements: [...(mechanism ? [mechanism] : []), ...afterwards, ...told] };
 }
 
 /** Notes on the limits of the search for causes: which faults were not tried, and why no cause is named. */

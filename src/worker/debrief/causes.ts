@@ -20,20 +20,10 @@ export const FAULTS_TRIED_MAX = 4;
 const SINGLES_MAX = 8;
 const LENGTHENS_BY_MS = 1_000;
 
-export interface Cause {
-  readonly fault: Fault;
-  /** The length of the outcome if only this fault is left out; null if the outcome then does not happen. */
-  readonly withoutMs: Ms | null;
-  /** The outcome's length with this fault but none of the other tried faults; null unless replays show that it suffices alone. */
-  readonly aloneMs: Ms | null;
-}
-
 export interface Verdict {
   readonly outcome: Outcome;
   /** The faults that caused the outcome, in the order of the run. */
-  readonly causes: readonly Cause[];
-  /** The faults before the end of the outcome that were tried in every combination, and are no causes. */
-  readonly bystanders: readonly Fault[];
+  readonly causes: readonly Fault[];
   /** How many faults came before the end of the outcome, and how many of them were tried in every combination. */
   readonly counts: { readonly all: number; readonly combined: number };
   /** When the last command that targets one message by its id was given; null if there is none. No earlier fault can be left out. */
@@ -76,21 +66,11 @@ export function* findCauses(
   return searches.map((search) => {
     const { outcome, tried } = search;
     const earlier = faults.filter((fault) => isBefore(fault, outcome));
-    const causes = earlier
-      .filter((fault) => isProven(search, fault))
-      .map((fault): Cause => {
-        const others = tried.filter((one) => one !== fault);
-        return {
-          fault,
-          withoutMs: without(search, [fault]) ?? null,
-          aloneMs: without(search, tried) === null ? (without(search, others) ?? null) : null,
-        };
-      });
+    const causes = earlier.filter((fault) => isProven(search, fault));
     const combined = earlier.filter((fault) => tried.includes(fault));
     return {
       outcome,
       causes,
-      bystanders: combined.filter((one) => !causes.some(({ fault }) => fault === one)),
       counts: { all: earlier.length, combined: combined.length },
       messageMs: lastMessage === -1 ? null : startMsOf(run, lastMessage),
     };
@@ -162,16 +142,9 @@ function combinationsOf(search: Search): readonly (readonly Fault[])[] {
     .sort((one, other) => rankOf(one) - rankOf(other));
 }
 
-/**
- * Whether the search can stop: every tried fault is a proven cause, and the outcome needs at least one of them. If it needs
- * none, the debrief says what each fault would do alone, which takes every replay.
- */
+/** Whether the search can stop, because every tried fault is a proven cause. */
 function isComplete(search: Search): boolean {
-  const earlier = search.tried.filter((fault) => isBefore(fault, search.outcome));
-  return (
-    earlier.every((fault) => isProven(search, fault)) &&
-    earlier.some((fault) => isNeeded(search, fault))
-  );
+  return search.tried.every((fault) => !isBefore(fault, search.outcome) || isProven(search, fault));
 }
 
 /** The outcome's length without the faults in `left`; null if the outcome then does not happen, and undefined before that replay. */
@@ -191,6 +164,6 @@ function isProven(search: Search, fault: Fault): boolean {
 }
 
 /** Whether an outcome of length `ms` is noticeably worse than one of `thanMs`. Null means that the outcome does not happen. */
-export function isWorse(ms: Ms | null, thanMs: Ms | null): boolean {
+function isWorse(ms: Ms | null, thanMs: Ms | null): boolean {
   return ms !== null && (thanMs === null || ms > thanMs + LENGTHENS_BY_MS);
 }

@@ -19,6 +19,11 @@ const WORST_FIRST: readonly OutcomeKind[] = [
   'stuck',
 ];
 
+/** A comparator that puts the worst kind of outcome first. */
+export function byHarm(one: Outcome, other: Outcome): number {
+  return WORST_FIRST.indexOf(one.kind) - WORST_FIRST.indexOf(other.kind);
+}
+
 export interface Chosen {
   /** A copy of the run up to the query's frame. The copy stays unchanged while the debrief's replays go on. */
   readonly run: TrackHandle;

@@ -1,24 +1,25 @@
+import { frameAt } from '#engine/frame-at-time';
 import type { TimelineModel } from '#engine/timeline-model';
 import type { TrackHandle } from '#engine/track-handle';
-import { paragraph, namedPartitions } from '#i18n/words';
-import targets from '#texts/targets';
+import { namedPartitions } from '#i18n/words';
 import t from '#texts/debrief-outcomes';
 import type { Account, Debrief, DebriefQuery, Remedy } from '../protocol';
 import { faultsOf } from '../vary/faults';
-import { accountOf } from './account';
+import { accountOf, shareCauses } from './account';
 import { findCauses, type Verdict } from './causes';
 import { choose, type Chosen } from './choose';
-import { frameOfOutcome, headlineOfOutcome, placeOf } from './headline';
-import type { Outcome } from './outcomes';
+import { frameOfOutcome, headlineIn, placeOf } from './headline';
+import { harmlessLines, lineInWords } from './lines';
+import { outcomesIn, overlap, type Outcome } from './outcomes';
 import { findRecovery, type Recovery } from './recovery';
 import { remedyOf, RemedySearch, type Trial } from './remedy';
-import { endMsOf, type Work } from './replays';
-import { harmlessSteps, linesOf, stepsOf } from './story';
+import type { Work } from './replays';
 
 /** Computes one debrief. It keeps the results of its replays, so that a change of language only needs new texts. */
 export class DebriefCase {
   private readonly chosen: Chosen;
-  private verdict: Verdict | undefined;
+  /** The verdicts on the chosen outcome, and then on the others of its partition at the same time. */
+  private verdicts: readonly Verdict[] | undefined;
   private recovery: Recovery | null | undefined;
   private trial: Trial | null | undefined;
 
@@ -35,10 +36,7 @@ export class DebriefCase {
     const partition = run.partitionNames[outcome?.partition ?? 0] ?? null;
     if (outcome === null) {
       if ('kind' in this.query.of) return null;
-      const headline = paragraph([
-        t().harmless,
-        ...(partition === null ? [] : [t().forExample(partition)]),
-      ]);
+      const headline = t().harmless;
       return {
         kind: null,
         partition: null,
@@ -50,8 +48,7 @@ export class DebriefCase {
       };
     }
     const frame = Math.min(lastFrame, frameOfOutcome(run, outcome));
-    const text = headlineOfOutcome(run, outcome);
-    const headline = partition === null ? text : targets().about(partition, text);
+    const headline = headlineIn(run, outcome);
     return {
       kind: outcome.kind,
       partition,
@@ -67,18 +64,18 @@ export class DebriefCase {
     const { run, outcome, sinceMs, alsoIn } = this.chosen;
     if (outcome === null) {
       const faults = faultsOf(run).filter(({ fromMs }) => fromMs >= sinceMs);
-      const steps = harmlessSteps(run.inPartition(0), faults, {
-        fromMs: sinceMs,
-        toMs: endMsOf(run),
-      });
-      return { mechanism: null, lines: linesOf(run, steps), notes: [], recovery: null };
+      const lines = harmlessLines(run.inPartition(0), faults, frameAt(run, sinceMs)).map((line) =>
+        lineInWords(run, line),
+      );
+      const notes = run.partitionNames.slice(0, 1).map((name) => t().forExample(name));
+      return { mechanism: null, outcomes: [], lines, notes, recovery: null };
     }
     const verdict = yield* this.verdictOn(outcome);
-    const steps = yield* stepsOf(run, verdict);
+    const alike = (this.verdicts ?? []).slice(1).filter((one) => shareCauses(run, verdict, one));
     if (this.recovery === undefined) this.recovery = yield* findRecovery(run, verdict);
-    const account = accountOf(run, verdict, { steps, recovery: this.recovery });
+    const { account } = accountOf(run, verdict, { alike, recovery: this.recovery });
     const elsewhere = alsoIn.length === 0 ? [] : [t().alsoIn(namedPartitions(alsoIn))];
-    return { ...account, notes: [...elsewhere, ...account.notes] };
+    return { ...account, outcomes: [...elsewhere, ...account.outcomes] };
   }
 
   *remedy(model: TimelineModel<unknown>): Work<Remedy | null> {
@@ -91,8 +88,13 @@ export class DebriefCase {
 
   private *verdictOn(outcome: Outcome): Work<Verdict> {
     // Faults from before an experiment count too, so that an outcome has one answer, however it is asked for.
-    this.verdict ??= (yield* findCauses(this.chosen.run, [outcome]))[0];
-    if (this.verdict === undefined) throw new Error('an outcome has no verdict');
-    return this.verdict;
+    const { run } = this.chosen;
+    const others = outcomesIn(run, outcome.partition).filter(
+      (one) => one.kind !== outcome.kind && overlap(one, outcome),
+    );
+    this.verdicts ??= yield* findCauses(run, [outcome, ...others]);
+    const [verdict] = this.verdicts;
+    if (verdict === undefined) throw new Error('an outcome has no verdict');
+    return verdict;
   }
 }

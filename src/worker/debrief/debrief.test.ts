@@ -43,14 +43,19 @@ function afterExperiment(track: TrackHandle, experiment: Experiment) {
 describe('overlapping faults', () => {
   test('a slow disk and a crash are both named, with why the healthy broker left the ISR and a way out', async () => {
     const track = await sandbox(slow(2), wait(10_000), crash(1), wait(80_000));
-    const { headline, lines, recovery, remedy } = read(track, PAUSE);
-    expect([headline, ...lines, recovery]).toMatchInlineSnapshot(`
+    const { headline, mechanism, lines, recovery, remedy } = read(track, PAUSE);
+    expect([headline, mechanism, ...lines, recovery]).toMatchInlineSnapshot(`
       [
         "No write has succeeded for 89 s.",
-        "Broker 2’s disk becomes slow. Without it, the wait would be 7.4 s. Writes wait 8 s, because acks=all needs the whole ISR and broker 2’s disk takes 60 s for each append.",
-        "Broker 1 crashes. Without it, the wait would be 40 s. Writes wait 7 s, because the leader, broker 1, is down.",
-        "Broker 2 is elected leader in epoch 1. The controller got no heartbeat from broker 1 for 9 s, because broker 1 has crashed. Writes wait 41 s, because acks=all needs the whole ISR and the leader takes 60 s for each read from broker 2’s disk.",
-        "Broker 3 leaves the ISR, which shrinks to {2}. Broker 3 had not caught up within the limit of 30 s, because the leader takes 60 s for each read from broker 2’s disk. Writes wait 30 s, because the ISR has 1 member and min.insync.replicas is 2.",
+        "Writes were held up while the leader was waiting for broker 3, which was in its ISR, and a disk of broker 2 was slow.",
+        "Broker 2’s disk becomes slow.",
+        "The high watermark stalls at 4, so “e” is not committed.",
+        "Broker 1 crashes.",
+        "Broker 2 is elected leader in epoch 1.",
+        "The high watermark stalls at 4, so “e” is not committed.",
+        "The write of “e” to broker 2 times out.",
+        "Broker 3 leaves the ISR, which shrinks to {2}.",
+        "Broker 2 rejects the write of “e” with NOT_ENOUGH_REPLICAS.",
         "To end it within 1 s: Repair the log directory of broker 2.",
       ]
     `);
@@ -81,13 +86,14 @@ describe('overlapping faults', () => {
 
   test('of two faults that would each do it, both are causes', async () => {
     const unreachable: Command = { type: 'disconnect', node: 1, peer: 'client' };
-    const { lines } = read(
+    const { causes } = read(
       await sandbox(unreachable, { type: 'pause', node: 1 }, wait(6_000)),
       PAUSE,
     );
-    expect(
-      lines.filter((line) => /By itself, it would cause a wait of \d/.test(line)),
-    ).toHaveLength(2);
+    expect(causes).toEqual([
+      expect.stringContaining('Broker 1 is disconnected from a client'),
+      'Broker 1 is paused.',
+    ]);
   });
 
   test('of more than four faults the most likely are tried, and the debrief says so', async () => {
@@ -109,12 +115,12 @@ describe('overlapping faults', () => {
     track.perform({ type: 'produce', acks: '1', values: ['X'], broker: 2 });
     track.perform({ type: 'dropMessage', message: defined(track.end.view.messages.at(-1)).id });
     track.perform(wait(12_000));
-    const { causes, notes, lines, remedy } = read(track, PAUSE);
+    const { causes, notes, mechanism, remedy } = read(track, PAUSE);
     expect([causes, notes]).toEqual([
       [],
       [expect.stringContaining('cannot be varied, so nothing up to 10 s')],
     ]);
-    expect(lines.join()).toContain('the leader, broker 1, is down');
+    expect(mechanism).toContain('the registered leader, broker 1, was down');
     expect(await remedy()).toBeNull();
   });
 
@@ -148,25 +154,25 @@ describe('a bystander', () => {
     expect(causes).toContainEqual(expect.stringContaining('disconnected from a client'));
     expect(causes.join()).not.toContain('paused');
   });
-
-  test('is not said to be needed where an earlier command did the same', async () => {
-    const strict: Command = { type: 'alterConfig', name: 'min.insync.replicas', value: 3 };
-    const { lines } = read(await sandbox(strict, wait(100), strict, crash(3), wait(15_000)), PAUSE);
-    expect(lines.filter((line) => /operator.*Without it/.test(line))).toEqual([]);
-  });
 });
 
 describe('a loss', () => {
   test('with acks=1 names the promise, the faults and the election, and acks=all with its price', async () => {
     const track = await sandbox(producer({ acks: '1' }));
-    const { headline, lines, place, frame, remedy } = afterExperiment(track, 'worstMomentCrash');
-    expect([headline, ...lines]).toMatchInlineSnapshot(`
+    const { headline, mechanism, lines, place, frame, remedy } = afterExperiment(
+      track,
+      'worstMomentCrash',
+    );
+    expect([headline, mechanism, ...lines]).toMatchInlineSnapshot(`
       [
         "“e” was acknowledged and then lost.",
-        "Broker 1 acknowledges “e” without waiting for any follower, because acks=1.",
-        "Broker 1 is isolated from the rest of the cluster, but not from clients. Without it, this would not happen.",
-        "Broker 1 crashes. Without it, this would not happen.",
-        "Broker 2 is elected leader in epoch 1. The controller got no heartbeat from broker 1 for 9 s, because broker 1 has crashed.",
+        "Broker 2 took over without “e”, which broker 1 had acknowledged with acks=1, without waiting for any follower.",
+        "Broker 1 is isolated from the rest of the cluster, but not from clients.",
+        "The high watermark stalls at 4, so “e” is not committed.",
+        "Broker 1 is reconnected to the cluster.",
+        "Broker 1 crashes.",
+        "Broker 2 is elected leader in epoch 1.",
+        "“e” was acknowledged, but is now lost.",
       ]
     `);
     expect([track.rows.kinds[frame], place]).toEqual(['RecordsLost', { broker: 1, offset: 4 }]);
@@ -188,14 +194,10 @@ describe('a loss', () => {
       election,
       wait(1_000),
     );
-    const { causes, lines } = read(track, LOSS);
+    const { causes, lines, mechanism } = read(track, LOSS);
     expect(causes.at(-1)).toBe('An operator gives a command: Run an unclean leader election.');
-    expect(lines.join()).toContain(
-      'copies only on brokers 1 and 2, which min.insync.replicas=2 allows',
-    );
-    expect(lines.at(-1)).toContain(
-      'Broker 3 becomes the leader in epoch 2, by an unclean election.',
-    );
+    expect(mechanism).toMatch(/won an unclean election without .* stored on brokers 1 and 2\.$/);
+    expect(lines).toContain('Broker 3 becomes the leader in epoch 2, by an unclean election.');
   });
 
   test('of a hand-made request is explained too', async () => {
@@ -230,7 +232,7 @@ describe('a wait', () => {
     const track = await sandbox(slow(3, 5_000), wait(41_700));
     expect(read(track, PAUSE)).toMatchObject({
       headline: expect.stringMatching(
-        /^Writes were slow, and waited 4\d s in all\. Up to 5 s passed between/,
+        /^Writes went without an acknowledgement 8 times, for 4\d s in all\.$/,
       ) as string,
       earlierMs: null,
       recovery: expect.stringMatching(/^To end it within \d s: Repair .*broker 3/) as string,
@@ -268,9 +270,9 @@ describe('a wait', () => {
     });
     for (const command of [wait(7_000), { type: 'disconnect', node: 2 } as const, wait(40_000)])
       track.perform(command);
-    const { headline, lines, recovery } = read(track, { kind: 'stuck' });
+    const { headline, mechanism, recovery } = read(track, { kind: 'stuck' });
     expect(headline).toMatch(/^A consumer has been stuck for \d\d s\.$/);
-    expect(lines.join()).toContain('it reads from broker 2, a follower');
+    expect(mechanism).toContain('preferred read replica was broker 2, a follower');
     expect(recovery).toContain('broker 2');
   });
 
@@ -310,20 +312,19 @@ test('a duplicate names the retry, and idempotence', async () => {
     { type: 'resume', node: 3 },
     wait(5_000),
   );
-  const { headline, lines, remedy } = read(track, { kind: 'duplicated' });
+  const { headline, mechanism, lines, remedy } = read(track, { kind: 'duplicated' });
   expect(headline).toBe('“e” was written more than once.');
-  expect(lines.at(-1)).toMatch(
-    /REQUEST_TIMED_OUT.* again, because the producer is not idempotent\.$/,
-  );
+  expect(lines).toContain('The write of “e” to broker 1 times out.');
+  expect(mechanism).toContain('sent “e” without idempotence');
   expect((await remedy())?.label).toBe('enable.idempotence=true');
 });
 
 test('failed writes are explained by the ISR, also if the producer does not retry @full', async () => {
   const track = await sandbox(producer({ retries: 0 }), crash(2), crash(3), wait(45_000));
   for (const kind of ['failed', 'paused'] as const) {
-    const { causes, lines } = read(track, { kind });
+    const { causes, mechanism } = read(track, { kind });
     expect(causes).toEqual(['Broker 2 crashes.', 'Broker 3 crashes.']);
-    expect(lines.join()).toContain('the ISR has 1 member and min.insync.replicas is 2');
+    expect(mechanism).toContain('the ISR {1} was smaller than min.insync.replicas=2');
   }
 });
 
@@ -342,9 +343,9 @@ describe('in a cluster', () => {
 
   test('a healthy partition’s pause is traced to the request that blocks its connection @full', async () => {
     const track = await cluster({ type: 'disconnect', node: 1, peer: 3 }, wait(25_000));
-    const { causes, lines } = read(track, PAUSE, { partition: 'orders-4' });
+    const { causes, mechanism } = read(track, PAUSE, { partition: 'orders-4' });
     expect(causes).toEqual([expect.stringContaining('Broker 1 is disconnected from broker 3')]);
-    expect(lines.join()).toContain('still handling the producer’s earlier request for orders-3');
+    expect(mechanism).toContain('still handling the producer’s earlier request for orders-3');
     expect(read(track, PAUSE).partition).not.toBe('orders-4');
   });
 });
@@ -381,7 +382,7 @@ test('a loss leads with its setting and its direct fault, however it is asked fo
   for (const command of isolation) track.perform(command);
   const first = read(track, { from });
   expect(first.mechanism).toMatch(
-    /^“\w+” was lost, because acks=1 .* while broker 2 was disconnected from the controller, which then elected broker \d\.$/,
+    /^Broker \d took over without “\w+”, which broker 2 had acknowledged with acks=1/,
   );
   const again = read(track.upTo(track.commands.length), { kind: 'lost' });
   expect([again.mechanism, again.causes]).toEqual([first.mechanism, first.causes]);
@@ -420,10 +421,8 @@ test.each([
 test.each([crash(3), { type: 'pause', node: 1 }] as const)(
   'after %j, a wait that the controller would have ended says so',
   async (fault) => {
-    const { lines } = read(await sandbox(crash('controller'), fault, wait(50_000)), PAUSE);
-    expect(lines.join()).toContain(
-      'Neither the ISR nor the leader can change, since the controller has crashed',
-    );
+    const { mechanism } = read(await sandbox(crash('controller'), fault, wait(50_000)), PAUSE);
+    expect(mechanism).toContain(', and the controller was down.');
   },
 );
 
@@ -432,13 +431,11 @@ test('acks=1 is no remedy for a pause, because the consumer is stuck instead', a
   expect((await read(await sandbox(...faults), PAUSE).remedy())?.label).toBe(
     'min.insync.replicas=1',
   );
-  const { causes, lines } = read(await sandbox(producer({ acks: '1' }), ...faults), {
+  const { causes, mechanism } = read(await sandbox(producer({ acks: '1' }), ...faults), {
     kind: 'stuck',
   });
   expect(causes).toEqual(['Broker 2 crashes.', 'Broker 3 crashes.']);
-  expect(lines.join()).toContain(
-    'high watermark, which has not advanced yet: the ISR has 1 member',
-  );
+  expect(mechanism).toContain('got nothing while the ISR {1} was smaller than min.insync');
 });
 
 test('a recovery that loses records says how many', async () => {
@@ -472,7 +469,7 @@ test('a wait of the producer and of a request at once is counted once', async ()
     { type: 'produce', acks: 'all', values: ['Y'] },
     wait(25_000),
   );
-  expect(read(track, PAUSE).lines[0]).toMatch(/Writes wait [89] s/);
+  expect(read(track, PAUSE).headline).toMatch(/^Writes paused for [89](\.\d)? s\.$/);
 });
 
 test.each(['1', '0'])(

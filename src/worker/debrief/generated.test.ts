@@ -8,10 +8,10 @@ import { openTrackOf, type TrackHandle } from '#engine/track-handle';
 import { kafka } from '#models/kafka/model';
 import type { TimelineModel } from '#engine/timeline-model';
 import { sampled } from '#testing/sweep';
+import { accountOf } from './account';
 import { findCauses } from './causes';
 import { counterpartsIn, outcomesOf, recordsOf, type Outcome } from './outcomes';
 import { findRecovery } from './recovery';
-import { stepsOf } from './story';
 import { commandsWith, messOf, type PlannedFault } from './testing/mess';
 
 const SEEDS = Array.from({ length: 360 }, (_, index) => index + 1);
@@ -77,7 +77,7 @@ test.each([...new Set([...sampled(SEEDS, 17), ...RARE_SEEDS])])(
       const expected = [...causesByDefinition(outcome, replays)].filter(
         ({ atMs }) => originMs + atMs <= outcome.toMs,
       );
-      const named = verdict.causes.map(({ fault }) => fault.position);
+      const named = verdict.causes.map(({ position }) => position);
       expect(named).toEqual(
         expected.map(({ command }) => commands.indexOf(command)).sort((a, b) => a - b),
       );
@@ -92,28 +92,18 @@ test.each([...new Set([...sampled(SEEDS, 17), ...RARE_SEEDS])])(
         expect(Math.max(0, lostIn(repaired) - lostIn(run))).toBe(repair.lost);
       }
 
-      const steps = finish(stepsOf(run, verdict));
-      const story = steps.map(({ text }) => text).join('\n');
-      for (const fault of faults) {
-        if (expected.includes(fault)) expect(story).toMatch(fault.blame);
-        else expect(story).not.toMatch(fault.blame);
+      const { account } = accountOf(run, verdict, { alike: [], recovery: null });
+      const blamed = account.lines.filter(({ isCause }) => isCause);
+      const positions = blamed.map(({ frame }) => run.commandNumberOf(frame) - 1);
+      // The causes that are not told come first, and were repaired before the outcome and before the others.
+      expect(positions).toEqual(named.slice(-positions.length));
+      for (const { toMs } of verdict.causes.slice(0, -positions.length))
+        expect(toMs).toBeLessThan(Math.min(outcome.fromMs, originMs + defined(blamed[0]).atMs));
+      for (const [at, { text }] of blamed.entries()) {
+        const command = commands[defined(positions[at])];
+        expect(text).toMatch(defined(faults.find((fault) => fault.command === command)).blame);
       }
-      if (outcome.kind === 'paused' || outcome.kind === 'stuck')
-        expect(story).toContain(', because ');
-
-      for (const { frame, text } of steps.filter((step) => /leaves? the ISR/.test(step.text))) {
-        const { before, after } = run.inPartition(outcome.partition).frame(frame);
-        const left = before.view.partition.isr.filter(
-          (id) => !after.view.partition.isr.includes(id),
-        );
-        expect(left).toEqual(
-          (/^Brokers? (.*?) leave/.exec(text)?.[1] ?? '').match(/\d/g)?.map(Number),
-        );
-        // The reason is something that one of the faults did, or the controller's own decision.
-        expect(text).toMatch(
-          /\. .*(, because .|The cause was an earlier problem: .|is shutting down|has restarted|is offline)/,
-        );
-      }
+      expect(account.mechanism).not.toBeNull();
     }
   },
 );
@@ -145,5 +135,7 @@ test('the messes have every kind of outcome, with one cause and with several, an
     expect.arrayContaining(['lost', 'duplicated', 'paused', 'stuck']),
   );
   expect(verdicts.map(({ causes }) => causes.length)).toEqual(expect.arrayContaining([1, 2, 3]));
-  expect(verdicts.filter(({ bystanders }) => bystanders.length > 0).length).toBeGreaterThan(10);
+  expect(
+    verdicts.filter(({ counts, causes }) => counts.combined > causes.length).length,
+  ).toBeGreaterThan(10);
 });

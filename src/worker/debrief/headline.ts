@@ -1,28 +1,63 @@
 /** The headline, frame and record of an outcome, which a debrief can show before any replay. */
-import { isOfRecords } from '#core/harms';
+import { isOfRecords, type RecordHarm } from '#core/harms';
 import type { FrameIndex } from '#core/ids';
+import { firstIndex } from '#core/first-index';
+import { requestOf } from '#core/produce-requests';
+import { holdsBatch } from '#core/log';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
+import { storedFailuresOf } from '#core/scoreboard-of';
 import { slice } from '#core/vector';
-import { frameAt, framesIn } from '#engine/frame-at-time';
+import { frameAt, framesIn, type Span } from '#engine/frame-at-time';
 import { batchIn, framesOfRecord, holdersOf } from '#engine/story/record-frames';
 import type { TrackHandle } from '#engine/track-handle';
-import { paragraph, quoted, roundedDuration } from '#i18n/words';
-import t from '#texts/debrief-outcomes';
+import targets from '#texts/targets';
 import type { Debrief } from '../protocol';
 import { faultsOf } from '../vary/faults';
 import { outcomesIn, overlap, recordsOf, type Outcome } from './outcomes';
-import { united } from './waits';
+import { wordsOf, type DebriefStatement } from './statement';
 
 export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {
-  const [first] = outcome.harms;
-  if (first === undefined || !isOfRecords(first)) return waitHeadline(run, outcome);
+  return wordsOf(run, [statementOfOutcome(run, outcome)]);
+}
+
+/** The headline, after its partition's name if the run has several. */
+export function headlineIn(run: TrackHandle, outcome: Outcome): string {
+  const [name, text] = [run.partitionNames[outcome.partition], headlineOfOutcome(run, outcome)];
+  return name === undefined ? text : targets().about(name, text);
+}
+
+export function statementOfOutcome(run: TrackHandle, outcome: Outcome): DebriefStatement {
+  const { kind, partition, harms, ms, isOpen } = outcome;
+  const place = { frame: run.frameCount - 1, partition };
+  if (kind === 'paused' || kind === 'stuck') {
+    const waits = united(harms);
+    const isPartial = kind === 'paused' && hasAcknowledgement(run.inPartition(partition), waits);
+    return { type: 'waited', kind, ms, times: waits.length, isOpen, isPartial, ...place };
+  }
   const records = recordsOf(outcome);
-  const [value, count] = [quoted(records.slice(0, 1)), records.length];
-  if (hasUnknown(run, outcome))
-    return count === 1 ? t().unknown(value) : t().unacknowledged(value, count);
-  if (first.kind === 'failed') return t().failed(value, count);
-  const isOnlySent = outcome.harms.some((harm) => isOfRecords(harm) && !harm.isAcknowledged);
-  return t()[first.kind === 'lost' && isOnlySent ? 'sentAndLost' : first.kind](value, count - 1);
+  const isOnlySent =
+    kind === 'lost' && harms.some((one) => isOfRecords(one) && !one.isAcknowledged);
+  const harm = isOnlySent ? 'sentAndLost' : hasUnknown(run, outcome) ? 'unknown' : kind;
+  return { type: 'harmed', harm, value: records[0] ?? null, count: records.length, ...place };
+}
+
+/** Merges the spans that overlap. `spans` must be sorted by their start. */
+function united(spans: readonly Span[]): readonly Span[] {
+  const all: Span[] = [];
+  for (const { fromMs, toMs } of spans) {
+    const last = all.at(-1);
+    if (last === undefined || fromMs >= last.toMs) all.push({ fromMs, toMs });
+    else all.splice(-1, 1, { fromMs: last.fromMs, toMs: Math.max(last.toMs, toMs) });
+  }
+  return all;
+}
+
+/** Whether a simulated producer had an acknowledgement in the middle of one of these waits. Only a hand-made request waits on then. */
+function hasAcknowledgement(track: TrackHandle, waits: readonly Span[]): boolean {
+  if (track.end.history.produceRequests.promises.size === 0) return false;
+  const countAt = (ms: number): number =>
+    track.frame(frameAt(track, ms)).after.view.clients?.scoreboard.acknowledged ?? 0;
+  return waits.some(({ fromMs, toMs }) => countAt(toMs - 1) > countAt(fromMs + OUTAGE_AFTER_MS));
 }
 
 /** Whether a failed outcome has a request whose records may have been stored. The producer's card calls such a request unknown. */
@@ -36,34 +71,40 @@ function hasUnknown(run: TrackHandle, { kind, harms, partition }: Outcome): bool
   );
 }
 
-function waitHeadline(run: TrackHandle, outcome: Outcome): string {
-  const { kind, ms, isOpen, harms, partition } = outcome;
-  const time = roundedDuration(ms);
-  if (kind === 'stuck') return (isOpen ? t().stillStuck : t().stuck)(time);
-  const longestMs = harms.reduce((most, { fromMs, toMs }) => Math.max(most, toMs - fromMs), 0);
-  const meanwhile = outcomesIn(run, partition).filter((other) => overlap(other, outcome));
-  const failed = meanwhile
-    .filter((other) => other.kind === 'failed')
-    .reduce((sum, other) => sum + recordsOf(other).length, 0);
-  const isHarmless = !isOpen && failed === 0 && !meanwhile.some((other) => other.kind === 'lost');
-  const last = united(harms).at(-1) ?? outcome;
-  const unbrokenMs = isOpen ? last.toMs - last.fromMs : longestMs;
-  const acknowledgedAt = (ms: number): number =>
-    run.inPartition(partition).frame(frameAt(run, ms)).after.view.clients?.scoreboard
-      .acknowledged ?? 0;
-  const isAlone =
-    isOpen && acknowledgedAt(last.toMs) > acknowledgedAt(last.fromMs + OUTAGE_AFTER_MS);
-  const paused = isOpen
-    ? (isAlone ? t().stillWaiting : t().stillPaused)(roundedDuration(unbrokenMs))
-    : t().paused(time);
-  const ofFailed = meanwhile.some((other) => hasUnknown(run, other))
-    ? t().unacknowledgedMeanwhile
-    : t().failedMeanwhile;
-  return paragraph([
-    unbrokenMs > ms / 2 ? paused : t().slowed(time, roundedDuration(longestMs)),
-    ...(failed > 0 ? [ofFailed(failed)] : []),
-    ...(isHarmless ? [t().nothingLost] : []),
-  ]);
+/** What the rest of the run adds to an outcome: that failed writes were stored, or that a pause lost nothing. */
+export function afterwardsOf(run: TrackHandle, outcome: Outcome): readonly DebriefStatement[] {
+  const { kind, partition, harms, isOpen } = outcome;
+  const { end } = run.inPartition(partition);
+  const place = { frame: run.frameCount - 1, partition };
+  if (kind === 'paused') {
+    const losses = outcomesIn(run, partition, 'lost').filter((one) => overlap(one, outcome));
+    return isOpen || losses.length > 0 ? [] : [{ type: 'waitedHarmlessly', ...place }];
+  }
+  const stored = storedFailuresOf(end).filter((harm) => harms.includes(harm));
+  if (stored.length === 0) return [];
+  const { log, end: committedEnd } = end.history.committed;
+  const committedIds = new Set(
+    slice(log.batches).flatMap(({ record, nextOffset }) =>
+      nextOffset <= committedEnd ? [record] : [],
+    ),
+  );
+  const isCommitted = ({ record }: RecordHarm): boolean => {
+    if ('record' in record) return committedIds.has(record.record);
+    const { batch } = requestOf(end.history.produceRequests, record.request) ?? {};
+    return batch !== undefined && batch.nextOffset <= committedEnd && holdsBatch(log, batch);
+  };
+  const count = recordsOf({ harms: stored }).length;
+  const committed = recordsOf({ harms: stored.filter(isCommitted) }).length;
+  return [{ type: 'storedAnyway', count, committed, ...place }];
+}
+
+/** The frame in which a harm to records became evident. Several frames can have its time, as all do in MiniKafka. */
+export function frameOfHarm(track: TrackHandle, harm: RecordHarm): FrameIndex {
+  const index = slice(track.end.history.harms.ended).indexOf(harm);
+  const frames = framesIn(track, { fromMs: harm.toMs, toMs: harm.toMs });
+  const hasHarm = (at: number): boolean =>
+    track.frame(frames[at] ?? 0).after.history.harms.ended.size > index;
+  return frames[firstIndex(0, frames.length, hasHarm)] ?? frameAt(track, harm.toMs);
 }
 
 /**
@@ -71,17 +112,12 @@ function waitHeadline(run: TrackHandle, outcome: Outcome): string {
  * before the wait ended or a fault was repaired.
  */
 export function frameOfOutcome(run: TrackHandle, outcome: Outcome): FrameIndex {
-  const { kind, fromMs, toMs, isOpen } = outcome;
+  const { fromMs, toMs, isOpen, harms, partition } = outcome;
+  const { ended } = run.inPartition(partition).end.history.harms;
+  const own = new Set(harms);
+  const last = slice(ended).findLast((harm) => own.has(harm));
+  if (last !== undefined && isOfRecords(last)) return frameOfHarm(run.inPartition(partition), last);
   const upTo = frameAt(run, toMs);
-  if (kind !== 'paused' && kind !== 'stuck') {
-    const track = run.inPartition(outcome.partition);
-    const isShown = (at: FrameIndex): boolean => {
-      const { before, after } = track.frame(at);
-      const added = slice(after.history.harms.ended, before.history.harms.ended.size);
-      return added.some((harm) => harm.kind === kind);
-    };
-    return framesIn(track, { fromMs: toMs, toMs }).findLast(isShown) ?? upTo;
-  }
   if (isOpen) return upTo;
   const repairs = faultsOf(run)
     .filter((fault) => fault.toMs > (fromMs + toMs) / 2 && fault.toMs <= toMs)

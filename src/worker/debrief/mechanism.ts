@@ -1,65 +1,93 @@
-/** The setting and the fault that directly produced an outcome, in one sentence. It needs no replay of a variation. */
-import { isOfRecords, type RecordHarm } from '#core/harms';
-import type { FrameIndex } from '#core/ids';
-import { brokerOf, effectiveMinIsrOf } from '#core/view';
-import { frameAt } from '#engine/frame-at-time';
-import { without } from '#engine/story/key-events';
+/** What directly produced an outcome, in one statement. It needs no replay of a variation. */
+import { maxBy } from 'es-toolkit';
+import { groupBy } from '#core/group-by';
+import { isOfRecords, type RecordHarm, type Wait } from '#core/harms';
+import { requestOf } from '#core/produce-requests';
+import { brokerOf, isUp } from '#core/view';
+import { frameAt, timeOf, type Span } from '#engine/frame-at-time';
+import { readBlockers, writeBlockers } from '#engine/story/blockers';
 import { batchIn, ERRORS, framesOfRecord } from '#engine/story/record-frames';
-import { whyWaiting } from '#engine/story/why-waiting';
-import { mechanismOfLoss } from '#engine/story/words/records';
-import { obstacleOf } from '#engine/story/words/telling';
+import { stated } from '#engine/story/statement';
+import { stepsIn } from '#engine/story/step';
+import { mechanismOfLoss } from '#engine/story/tell/records';
 import type { TrackHandle } from '#engine/track-handle';
-import { quoted, roundedDuration } from '#i18n/words';
-import t from '#texts/debrief-steps';
+import { frameOfHarm } from './headline';
 import type { Outcome } from './outcomes';
-import { longestOf, stretchesOfWaits, type Stretch } from './waits';
+import type { DebriefStatement } from './statement';
 
-/** The sentence on what directly produced an outcome; null if the model knows of no obstacle. */
-export function mechanismOf(run: TrackHandle, outcome: Outcome): string | null {
-  const track = run.inPartition(outcome.partition);
-  const harm = outcome.harms.find(isOfRecords);
-  if (harm?.kind === 'lost') return mechanismOfLoss(track, harm, frameAt(run, harm.toMs));
-  const role = outcome.kind === 'stuck' ? 'consumer' : 'producer';
-  const spans = harm === undefined ? outcome.harms : [harm];
-  const longest = longestOf(
-    stretchesOfWaits(run, spans, (frame) => whyWaiting(track, role, frame), []),
+/** Each sample replays a few frames, so only the longest intervals of a wait are sampled. */
+const SAMPLES_MAX = 24;
+
+/** The mechanism of an outcome's first harm to records, or of its waits; undefined if none is known. */
+export function mechanismOf(run: TrackHandle, outcome: Outcome): DebriefStatement | undefined {
+  const { kind, partition, harms } = outcome;
+  const track = run.inPartition(partition);
+  const harm = harms.find(isOfRecords);
+  if (harm === undefined) return blockerOf(track, kind === 'stuck' ? 'stuck' : 'paused', harms);
+  const frame = frameOfHarm(track, harm);
+  if (kind === 'lost') return stated(mechanismOfLoss(track, harm, frame), { frame, partition })[0];
+  if (kind === 'failed') return failureOf(track, harm, frame);
+  const batch = batchIn(framesOfRecord(track, harm, frame));
+  const [value = null] = harm.values;
+  const isIdempotent = batch?.producer !== null;
+  return batch && { type: 'unrecognized', value, isIdempotent, frame, partition };
+}
+
+function failureOf(
+  track: TrackHandle,
+  harm: RecordHarm,
+  upTo: number,
+): DebriefStatement | undefined {
+  const last = framesOfRecord(track, harm, upTo).findLast(({ event }) =>
+    ERRORS.includes(event.type),
   );
-  if (harm === undefined)
-    return longest ? t()[`${role}Mechanism`](obstacleWithSetting(track, longest)) : null;
-  const record = quoted(harm.values.slice(0, 1));
-  const obstacle = longest ? obstacleWithSetting(track, longest) : errorOf(track, harm);
-  if (obstacle === null) return null;
-  if (harm.kind === 'failed') return t().failureMechanism(record, obstacle);
-  const isIdempotent = Boolean(batchIn(framesOfRecord(track, harm))?.producer);
-  return (isIdempotent ? t().forgottenMechanism : t().retryMechanism)(record, obstacle);
-}
-
-function errorOf(track: TrackHandle, harm: RecordHarm): string | null {
-  const event = framesOfRecord(track, harm).find(({ event }) => ERRORS.includes(event.type))?.event;
+  if (last === undefined) return undefined;
+  const { event, index: frame, after } = last;
+  const common = { value: harm.values[0] ?? null, frame, partition: track.partition ?? 0 };
+  if (event.type === 'ProduceAbandoned') {
+    const { broker = null } = requestOf(after.history.produceRequests, event.request) ?? {};
+    const isDown = broker !== null && !isUp(brokerOf(after.view, broker)?.state);
+    return { type: 'unanswered', broker: isDown ? broker : null, ...common };
+  }
+  const isExpired = event.type === 'RecordFailed' && event.reason !== 'error';
   const error =
-    event && ('error' in event ? event.error : 'brokerError' in event && event.brokerError);
-  return error ? t().attemptFails(error) : null;
+    event.type === 'RecordFailed'
+      ? ((isExpired ? null : event.brokerError) ?? event.exception)
+      : String(Reflect.get(event, 'error'));
+  const hasWaited = isExpired || error === 'REQUEST_TIMED_OUT' || error.startsWith('NOT_ENOUGH');
+  const blocker = hasWaited ? blockerOf(track, 'paused', [harm]) : undefined;
+  return blocker ?? { type: 'failedWith', error, ...common };
 }
 
-/** The obstacle that Why not found. Why not may name only a setting or only a fault, so the missing one is added where it is known. */
-function obstacleWithSetting(track: TrackHandle, { whyNot, frame }: Stretch): string {
-  const obstacle = obstacleOf(whyNot);
-  const other = whyNot.holdUp === undefined ? furtherClause(track, frame) : null;
-  return other === null || obstacle.includes(other) ? obstacle : t().both(obstacle, other);
-}
-
-function furtherClause(track: TrackHandle, frame: FrameIndex): string | null {
-  const { view } = track.frame(frame).after;
-  const { controller, partition } = view;
-  const leader = brokerOf(view, partition.leader);
-  if (leader === undefined || controller?.state !== 'running') return null;
-  if (leader.state !== 'running')
-    return t().awaitsSession(roundedDuration(controller.sessionTimeoutMs));
-  if (partition.isr.length >= effectiveMinIsrOf(view)) return null;
-  const obstacles = without(partition.replicas, partition.isr).flatMap((broker) => {
-    const whyNot = track.whyNot(frame, { of: 'joinIsr', broker });
-    return whyNot ? obstacleOf(whyNot) : [];
+/** The blocker that held for longest during some spans. Blockers mostly change with steps, so the time between two is sampled once. */
+function blockerOf(
+  track: TrackHandle,
+  kind: Wait['kind'],
+  spans: readonly Span[],
+): DebriefStatement | undefined {
+  const partition = track.partition ?? 0;
+  const intervals = spans.flatMap(({ fromMs, toMs }) => {
+    const turns = stepsIn(track.story, frameAt(track, fromMs), frameAt(track, toMs))
+      .map(({ main }) => timeOf(track, main.frame))
+      .filter((ms) => ms > fromMs);
+    return [fromMs, ...turns].map((ms, at) => ({ fromMs: ms, ms: (turns[at] ?? toMs) - ms }));
   });
-  const [first = null, second] = new Set(obstacles);
-  return first !== null && second !== undefined ? t().both(first, second) : first;
+  const samples = intervals
+    .sort((one, other) => other.ms - one.ms)
+    .slice(0, SAMPLES_MAX)
+    .flatMap(({ fromMs, ms }) => {
+      // At the start of an interval, the messages that spread a change are still in flight.
+      const frame = frameAt(track, fromMs + ms / 2);
+      const { view } = track.frame(frame).after;
+      const [first, ...rest] =
+        kind === 'paused' ? writeBlockers(view) : readBlockers(view, partition);
+      // An absent controller explains best why a blocker lasts.
+      const second = rest.find(({ type }) => type === 'controllerAway') ?? rest[0];
+      return first === undefined ? [] : { frame, ms, states: second ? [first, second] : [first] };
+    });
+  const alike = [...groupBy(samples, ({ states }) => JSON.stringify(states[0])).values()];
+  const [longest] = maxBy(alike, (some) => some.reduce((sum, { ms }) => sum + ms, 0)) ?? [];
+  return (
+    longest && { type: 'blocked', kind, states: longest.states, frame: longest.frame, partition }
+  );
 }

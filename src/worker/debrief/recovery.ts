@@ -3,11 +3,10 @@ import type { Command } from '#core/command';
 import { isOfRecords } from '#core/harms';
 import type { Ms } from '#core/ids';
 import { finalScoreboard, totalScoreboard } from '#engine/partitions/totals';
-import { whyWaiting } from '#engine/story/why-waiting';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, roundedDuration, namedPartitions } from '#i18n/words';
 import { commandSentence, modelOf } from '#models/index';
-import t from '#texts/debrief-steps';
+import t from '#texts/debrief-recovery';
 import { faultsOf, wasApplied, type Fault } from '../vary/faults';
 import { FAULTS_TRIED_MAX, subsetsOf, type Verdict } from './causes';
 import { counterpartsIn, outcomesIn, RECURS_WITHIN_MS, type Outcome } from './outcomes';
@@ -53,7 +52,7 @@ export function* findRecovery(
     alone === null || lost < alone.lost || (lost === alone.lost && ms <= alone.ms / 2);
   const lasting = faultsOf(run).filter(({ toMs }) => toMs === Infinity);
   const isCause = ({ position }: Fault): boolean =>
-    causes.some(({ fault }) => fault.position === position);
+    causes.some((fault) => fault.position === position);
   // Causes are tried first, but a fault that is no cause can still block a repair.
   const likely = lasting.toSorted((one, other) => Number(isCause(other)) - Number(isCause(one)));
   const groups = [
@@ -166,12 +165,8 @@ function acknowledgedIn(track: TrackHandle, { partition }: Outcome): number {
   return totalScoreboard([track.inPartition(partition).end]).acknowledged;
 }
 
-/** The advice on how to end a wait. If no trial ended the wait, the advice is the next move from the model's Why not. */
-export function recoveryText(
-  run: TrackHandle,
-  outcome: Outcome,
-  { alone, repair }: Recovery,
-): string {
+/** The advice on how to end a wait. */
+export function recoveryText({ alone, repair }: Recovery): string {
   const inSeconds = (ms: Ms): string => roundedDuration(Math.max(1, Math.ceil(ms / 1_000)) * 1_000);
   const lossOf = ({ lost }: Ending): readonly string[] =>
     lost > 0 ? [t().losesRecords(lost)] : [];
@@ -189,10 +184,6 @@ export function recoveryText(
       ...(repair.waiting.length > 0 ? [t().othersWait(namedPartitions(repair.waiting))] : []),
     ]);
   }
-  if (alone !== null)
-    return paragraph([...byItself, ...(alone.lost > 0 ? [t().checkReplicas] : [])]);
-  const role = outcome.kind === 'stuck' ? 'consumer' : 'producer';
-  const whyNot = whyWaiting(run.inPartition(outcome.partition), role, run.frameCount - 1);
-  const lasts = t().outlasts(roundedDuration(PATIENCE_MS));
-  return whyNot === null ? lasts : paragraph([lasts, t().nextMove(whyNot.remedy)]);
+  if (alone === null) return t().outlasts(roundedDuration(PATIENCE_MS));
+  return paragraph([...byItself, ...(alone.lost > 0 ? [t().checkReplicas] : [])]);
 }

@@ -62,7 +62,7 @@ export class RemedySearch {
   /** Finds a setting that helps. One that only shortens the outcome and weakens a guarantee is chosen only if no other helps. */
   *find({ outcome, causes }: Verdict): Work<Trial | null> {
     const { run, replays } = this;
-    const fromMs = Math.min(outcome.fromMs, ...causes.map(({ fault }) => fault.fromMs));
+    const fromMs = Math.min(outcome.fromMs, ...causes.map((fault) => fault.fromMs));
     const settings = settingsToTry(run.inPartition(outcome.partition), outcome);
     let best: Trial | null = null;
     for (const [index, setting] of settings.entries()) {

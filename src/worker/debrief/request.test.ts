@@ -15,14 +15,14 @@ test('the outcome comes before any replay, its causes follow, and they change wi
   };
   const first = await debriefResponse(track, { query, resumesReplays: false });
   expect([first.debrief?.kind, first.account, first.isDone]).toEqual(['paused', null, false]);
-  expect((await whole()).account?.lines[0]?.cause).toBe('Broker 1 crashes.');
+  expect((await whole()).account?.lines[0]?.text).toBe('Broker 1 crashes.');
 
   onTestFinished(() => {
     choose(ENGLISH);
   });
   choose(await loadLanguageAndLessons('zh'));
   const { debrief, account } = await whole();
-  expect([debrief?.headline, account?.lines[0]?.cause]).toEqual([
+  expect([debrief?.headline, account?.lines[0]?.text]).toEqual([
     expect.stringContaining('写入暂停了'),
     expect.stringContaining('崩溃'),
   ]);

@@ -91,7 +91,7 @@ async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHand
       expect(actionsIn(upToStep)).toEqual(actionsIn(run.commands));
       expect(isWait(upToStep.at(-1))).toBe(false);
     } else
-      expect(recent.map((each) => textOfStep(played, each).headline)).toContain(
+      expect(recent.map((each) => firstSentence(textOfStep(played, each).text))).toContain(
         firstSentence(step.text),
       );
     if (last - from < 1_000) {

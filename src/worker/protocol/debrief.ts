@@ -45,10 +45,12 @@ export interface Debrief {
 
 /** The part of a debrief that needs replays: the causes of the outcome, what followed them, and how to recover. */
 export interface Account {
-  /** The setting and the fault that directly produced the outcome, in one sentence; null if neither is known. */
+  /** What directly produced the outcome, in one sentence; null if that is not known. */
   readonly mechanism: string | null;
+  /** Sentences on what else came of it, such as other harms with the same causes. */
+  readonly outcomes: readonly string[];
   readonly lines: readonly DebriefLine[];
-  /** Sentences on which other partitions were affected, which faults were not tried, and why no cause is named. */
+  /** Sentences on which faults were not tried, and why no cause is named. */
   readonly notes: readonly string[];
   /** Advice on how to end a wait that still lasts; null if the outcome is over. */
   readonly recovery: string | null;
@@ -58,11 +60,8 @@ export interface DebriefLine {
   readonly frame: FrameIndex;
   /** The time of the line, on the timeline's clock, which starts at 0. */
   readonly atMs: Ms;
-  /** The fault or operator's command with which the line begins, if the replays showed it to be a cause. */
-  readonly cause: string | null;
-  /** If the outcome has several causes, a sentence on what this line's cause added to it. */
-  readonly share: string | null;
-  /** The text of the line after `cause`. It can be empty. */
+  /** Whether the line is a fault or an operator's command that the replays showed to be a cause. */
+  readonly isCause: boolean;
   readonly text: string;
 }
 

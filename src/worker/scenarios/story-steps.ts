@@ -18,6 +18,7 @@ const NO_DISCOVERIES: readonly StepKind[] = [
   'repair',
   'setting',
   'commit',
+  'result',
   'proposal',
   'stepDown',
   'reassignment',

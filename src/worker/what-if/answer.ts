@@ -1,19 +1,17 @@
 /** What the last two slides of a what-if say: the comparison, and then why the runs differ. */
 import type { FrameIndex } from '#core/ids';
 import type { Pair } from '#engine/comparison/axis';
-import { timeOf } from '#engine/frame-at-time';
 import { clusterStateAt } from '#engine/story/cluster-state';
-import { byGravity, concernsPartition, stepsIn } from '#engine/story/step';
-import { textOfStep } from '#engine/story/step-text';
 import type { TrackHandle } from '#engine/track-handle';
-import targets from '#texts/targets';
 import t from '#texts/what-if';
 import type { RunComparison } from '../compare/compare-runs';
 import type { RunName } from '../compare/run-names';
 import { verdictOf } from '../compare/verdict';
 import { choose } from '../debrief/choose';
-import { headlineOfOutcome } from '../debrief/headline';
+import { headlineIn } from '../debrief/headline';
+import { mechanismOf } from '../debrief/mechanism';
 import type { Outcome } from '../debrief/outcomes';
+import { wordsOf } from '../debrief/statement';
 
 /** A what-if's run, compared with the run that lacks its fault or its setting. The what-if is the second side. */
 export interface Answered {
@@ -43,45 +41,28 @@ export function answerOf(answered: Answered): WhatIfAnswer {
   const upTo = track.frameCount - 1;
   const partition = track.partitionNames[worst?.partition ?? -1] ?? null;
   const { outcome } = choose(track, { of: { from: start }, upTo, partition });
-  const own = outcomeText(track, outcome);
+  const own = outcome === null ? t().unharmed : headlineIn(track, outcome);
   const [lead, ...others] = harm;
   // Where the runs do not differ, the audience first wants to know what happened at all.
   const [first, ...rest] = worst ? [lead, ...caveats] : [own, ...caveats, lead];
   const { tradeOff } = names[worst?.worse ?? 1];
-  const { reasons, recap } = whatLedTo(track, start, outcome);
+  const reasons = whatLedTo(track, outcome);
   const told = [first, ...rest, ...price, ...others] as const;
   return {
     outcome: hidesComparison ? [own, ...caveats] : told,
     reasons: [hidesComparison ? names[1].tradeOff : tradeOff, ...reasons].flatMap(
       (one) => one ?? [],
     ),
-    notes: [...new Set([...told, own, tradeOff ?? [], recap].flat())],
+    notes: [...new Set([...told, own, tradeOff ?? [], reasons].flat())],
   };
 }
 
-function outcomeText(track: TrackHandle, outcome: Outcome | null): string {
-  if (outcome === null) return t().unharmed;
-  const text = headlineOfOutcome(track, outcome);
-  const name = track.partitionNames[outcome.partition];
-  return name === undefined ? text : targets().about(name, text);
-}
-
-/**
- * The state at the end, and the explanation of the gravest step before the outcome. The state comes first unless the harm is
- * over. `recap` has both in full.
- */
-function whatLedTo(run: TrackHandle, start: FrameIndex, outcome: Outcome | null) {
+/** The outcome's mechanism, and the state at the end. The state comes first unless the harm is over. */
+function whatLedTo(run: TrackHandle, outcome: Outcome | null): readonly string[] {
   const track = run.inPartition(outcome?.partition ?? null);
-  const state = clusterStateAt(track, track.frameCount - 1).text;
-  const [gravest] = stepsIn(track.story, start)
-    .filter((step) => concernsPartition(step, track.partition))
-    .filter(({ from }) => outcome !== null && timeOf(track, from) <= outcome.toMs)
-    .sort((one, other) => byGravity(one.main, other.main));
-  if (gravest === undefined) return { reasons: [state], recap: [state] };
-  const { text, explanation } = textOfStep(track, gravest);
-  const ofStep = explanation.map((sentence) => t().earlier(sentence));
-  return {
-    reasons: outcome?.isOpen === true ? [state, ...ofStep] : [...ofStep, state],
-    recap: [state, t().earlier(text)],
-  };
+  const state = t().inTheEnd(clusterStateAt(track, track.frameCount - 1).text);
+  const mechanism = outcome === null ? undefined : mechanismOf(run, outcome);
+  if (mechanism === undefined) return [state];
+  const text = wordsOf(run, [mechanism]);
+  return outcome?.isOpen === true ? [state, text] : [text, state];
 }

@@ -9,7 +9,7 @@
 </script>
 
 <ol class="bare" aria-label={t().stepsName}>
-  {#each lines as { frame, atMs, cause, share, text }, index (index)}
+  {#each lines as { frame, atMs, isCause, text }, index (index)}
     <li>
       <button
         type="button"
@@ -21,9 +21,7 @@
       >
         <span class="time">{(atMs / 1_000).toFixed(1)} s</span>
         <span>
-          {#if cause !== null}<span class="badge">{t().cause}</span> <b>{cause}</b>{/if}
-          {#if share !== null}<span class="muted">{share}</span>{/if}
-          {text}
+          {#if isCause}<span class="badge">{t().cause}</span> <b>{text}</b>{:else}{text}{/if}
         </span>
       </button>
     </li>

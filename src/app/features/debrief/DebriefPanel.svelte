@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { firstSentence } from '#i18n/words';
+  import { paragraph } from '#i18n/words';
   import type { DebriefReport } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import type { ShownDebrief } from '../../run/debriefing.svelte';
@@ -14,7 +14,6 @@
   let report = $state.raw<DebriefReport | null>(null);
   let hasFailed = $state(false);
   const { headline, earlierMs, among } = $derived(report?.debrief ?? shown.debrief);
-  const lead = $derived(firstSentence(headline));
   let isUnfolded = $state(false);
   const account = $derived(report?.account ?? null);
   const remedy = $derived(report?.remedy ?? null);
@@ -63,15 +62,15 @@
 >
   <div class="story">
     {#if among !== null && among.count > 1}<p>{t().caseOf(among.number, among.count)}</p>{/if}
-    <h2 id="debrief-outcome">{lead}</h2>
+    <h2 id="debrief-outcome">{headline}</h2>
     <p aria-live="polite">
       {#if account?.mechanism}{account.mechanism}
       {:else if account === null && isBusy}{t().findingCauses}{/if}
     </p>
     <details bind:open={isUnfolded}>
       <summary>{t().details}</summary>
-      <p>{headline.slice(lead.length)}</p>
       {#if account !== null}
+        <p>{paragraph(account.outcomes)}</p>
         <DebriefLines lines={account.lines} />
         {#each account.notes as note (note)}<p>{note}</p>{/each}
       {/if}

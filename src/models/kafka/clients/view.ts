@@ -101,6 +101,10 @@ function producerView(
 ): ProducerClientView {
   const { name, config, intervalMs, topic, keys, records, lastFailure } = producer;
   const metadata = knownLeader(state, producer);
+  const { request } = producer.batches.find(({ partition }) => partition === state.scope) ?? {};
+  const carrier = producer.connections.find(({ requests }) =>
+    requests.some(({ id }) => id === request),
+  );
   const newest = slice(records, records.size - CLIENT_RECORDS_SHOWN);
   return {
     name,
@@ -114,6 +118,7 @@ function producerView(
     ...(tallies.length > 1 && { sent: records.size }),
     records: newest.map((record) => recordView(record, tallies)),
     oldestPending: at(records, oldestBuffered(producer) ?? producer.firstBlocked) ?? null,
+    ...(carrier !== undefined && { awaitedBroker: carrier.broker }),
     pending: pendingCount(producer),
     lastFailure: at(records, lastFailure ?? -1) ?? null,
   };

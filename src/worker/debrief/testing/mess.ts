@@ -86,7 +86,7 @@ const KINDS: readonly Kind[] = [
 /** At most one of these is in a run. */
 const OF_CONTROLLER: readonly ReturnType<Kind>[] = [
   [
-    /controller (crashes|has crashed)/i,
+    /controller quorum crashes/,
     { type: 'crash', node: 'controller' },
     { type: 'start', node: 'controller' },
   ],

@@ -9,12 +9,13 @@ export function read(track: TrackHandle, of: DebriefQuery['of'], more: Partial<D
   const own = new DebriefCase(track, { of, upTo: track.frameCount - 1, partition: null, ...more });
   const debrief = own.debrief();
   if (debrief === null) throw new Error('the run has no such outcome');
-  const { mechanism, lines, notes, recovery } = finish(own.account());
+  const { mechanism, outcomes, lines, notes, recovery } = finish(own.account());
   return {
     ...debrief,
     mechanism,
-    causes: lines.flatMap(({ cause }) => cause ?? []),
-    lines: lines.map(({ cause, share, text }) => [cause, share, text].filter(Boolean).join(' ')),
+    outcomes,
+    causes: lines.flatMap(({ isCause, text }) => (isCause ? text : [])),
+    lines: lines.map(({ text }) => text),
     notes,
     recovery,
     remedy: async () => finish(own.remedy(await loadModel(track.modelId))),

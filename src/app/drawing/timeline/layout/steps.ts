@@ -49,6 +49,7 @@ const TONES: Partial<Record<StepKind, Glyph['tone']>> = {
   rejection: 'bad',
   failure: 'bad',
   twoLeaders: 'warning',
+  wait: 'warning',
   shrink: 'warning',
   stall: 'warning',
   fault: 'warning',

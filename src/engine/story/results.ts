@@ -1,0 +1,43 @@
+import type { SimulationEvent } from '#core/event';
+import type { ClusterView } from '#core/view';
+import type { Found } from './key-events';
+
+/** The key that all acknowledged writes share, so that a burst of them makes one step. */
+export const ACKNOWLEDGED = 'acknowledged';
+
+/**
+ * The key event for the result of a person's command, or null. Failures and changes are key events of their own. `given` is a whole
+ * view from when the clock last stood still, which says which clients act only on command.
+ */
+export function resultIn(event: SimulationEvent, given: ClusterView, frame: number): Found | null {
+  const own = (isResult: boolean): Found | null =>
+    isResult ? { kind: 'result', key: String(frame) } : null;
+  switch (event.type) {
+    case 'ProduceAcknowledged':
+      return { kind: 'result', key: `${ACKNOWLEDGED} ${event.acks} ${event.duplicate}` };
+    case 'RecordAcknowledged':
+      return given.clients?.producers.find(({ name }) => name === event.client)?.intervalMs === 0
+        ? { kind: 'result', key: `${ACKNOWLEDGED} ${event.acks} ${event.duplicate}` }
+        : null;
+    case 'RecordsPolled':
+      return own(
+        given.clients?.consumers.find(({ name }) => name === event.client)?.polling === false,
+      );
+    case 'PositionChanged':
+      return own(event.reason === 'seek');
+    case 'RunEnded':
+      return own(!event.met);
+    // Without a network, a command makes each fetch, and nothing else happens while a write waits.
+    case 'FollowerFetched':
+    case 'ProduceWaiting':
+      return own(!given.capabilities.network);
+    case 'ClientAnswered':
+    case 'RecordsRead':
+    case 'IsrUnchanged':
+    case 'ProducerOpened':
+    case 'ProducerEpochRegistered':
+      return own(true);
+    default:
+      return null;
+  }
+}

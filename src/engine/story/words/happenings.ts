@@ -1,0 +1,111 @@
+import type { RecordValue } from '#core/log';
+import {
+  braces,
+  brokersNamed,
+  namedPartitions,
+  nodeNamed,
+  quoted,
+  roundedDuration,
+} from '#i18n/words';
+import t from '#texts/step-words';
+import type { TrackHandle } from '../../track-handle';
+import type { Happening, LeadsWithout } from '../statement';
+
+const NAMED_MAX = 3;
+
+/** Names a few records by their values, and a larger number of records only by their count. */
+function recordsNamed(values: readonly RecordValue[]): string {
+  return values.length > NAMED_MAX ? t().records(values.length) : quoted(values);
+}
+
+/** A happening as a sentence, which may begin in lower case. The model's words for an event can be several sentences. */
+export function sentenceOf(track: TrackHandle, fact: Happening): string {
+  const who = 'brokers' in fact ? brokersNamed(fact.brokers) : '';
+  const records = 'values' in fact ? recordsNamed(fact.values) : '';
+  const record = 'value' in fact ? quoted([fact.value]) : '';
+  switch (fact.type) {
+    case 'event': {
+      const unnamed = { ...fact.event };
+      delete unnamed.partition;
+      return track.inPartition(null).sentenceOf(unnamed, fact.before, fact.after);
+    }
+    case 'repeated':
+      return t().repeated(fact.what, fact.count, fact.ms === 0 ? null : roundedDuration(fact.ms));
+    case 'elsewhere': {
+      const names = fact.partitions.map((partition) => track.partitionNames[partition] ?? '');
+      return t()[`${fact.kind}In`](namedPartitions(names));
+    }
+    case 'committed':
+      return t().committed(records, fact.values.length, fact.highWatermark);
+    case 'advanced':
+      return t().advanced(fact.highWatermark);
+    case 'replicated': {
+      const which = fact.values.length > NAMED_MAX ? t().newRecords(fact.values.length) : records;
+      return t().replicated(braces(fact.isr), fact.isr.length, which);
+    }
+    case 'stalled':
+      return fact.values.length === 0
+        ? t().stalledBehind(fact.highWatermark)
+        : t().stalled(fact.highWatermark, records);
+    case 'proposed':
+      return t().proposed(fact.leader, fact.change, who);
+    case 'isrChanged':
+      return t()[fact.change](who, fact.brokers.length, braces(fact.isr));
+    case 'lagged':
+      return t().lagged(who, roundedDuration(fact.limitMs));
+    case 'caughtUp':
+      return t().caughtUp(who, fact.hasEpochStart);
+    case 'flapping':
+      return t().flapping(fact.broker, fact.shrinks, fact.expansions);
+    case 'sessionExpired':
+      return t().sessionExpired(fact.broker, roundedDuration(fact.timeoutMs));
+    case 'brokerChanged':
+      return t()[fact.change](fact.broker);
+    case 'elected':
+      return t().elected(fact.leader, fact.leaderEpoch, fact.isUnclean);
+    case 'electedAs':
+      return t()[`${fact.how}Election`];
+    case 'electedIncomplete':
+      return t().electedIncomplete(fact.leader);
+    case 'steppedDown':
+      return t().steppedDown(fact.broker, fact.leaderEpoch);
+    case 'truncated':
+      return (fact.isByFault ? t().truncatedByFault : t().truncated)(fact.broker, records);
+    case 'diverged':
+      return (fact.isByEpoch ? t().diverged : t().wasLonger)(fact.offset, fact.leader);
+    case 'lost':
+      return (fact.isAcknowledged ? t().lost : t().sentAndLost)(record, fact.count);
+    case 'neverStored':
+      return t().neverStored(record);
+    case 'leadsWithout':
+      return t().leadsWithout(fact.leader, fact.how, record, writtenClause(fact));
+    case 'unrecognized':
+      return (fact.isIdempotent ? t().sequenceUnknown : t().notIdempotent)(record);
+    case 'writeFailed':
+      if (fact.error === 'REQUEST_TIMED_OUT') return t().timedOut(records, fact.broker);
+      return (fact.isRejected ? t().rejected : t().writeFailed)(fact.broker, records, fact.error);
+    case 'appended':
+      return t().appended(fact.by, fact.broker, records);
+    case 'tooFewInSync':
+      return t().tooFewInSync(fact.size, fact.min);
+    case 'wasNotLeading':
+      return t().wasNotLeading(fact.broker);
+    case 'failedInAll':
+      return t().failedInAll(fact.count);
+    case 'error':
+      return t().error(fact.error);
+    case 'fenced':
+      return t().fenced(nodeNamed(fact.receiver), fact.request, fact.sender ?? '');
+    case 'epochsDiffer':
+      return t().epochsDiffer(fact.old, fact.current);
+    case 'alsoFenced':
+      return t().alsoFenced(who);
+    default:
+      return t()[fact.type];
+  }
+}
+
+function writtenClause({ broker, acks, holders, wasDeposed }: LeadsWithout): string {
+  if (wasDeposed && acks !== 'all') return t().byDeposed(broker, acks);
+  return acks === 'all' ? t().byAcksAll(brokersNamed(holders)) : t()[`byAcks${acks}`](broker);
+}
