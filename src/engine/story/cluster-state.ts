@@ -18,6 +18,7 @@ import {
 import {
   blockedLink,
   controllerHindrance,
+  fetchHindrance,
   hindrancesOf,
   processHindrance,
   slowLink,
@@ -103,9 +104,13 @@ export function conditionIn(view: ClusterView): readonly State[] {
   const brokers = view.brokers
     .filter((each) => isr.includes(each.brokerId) && isBehind(each, leader, view))
     .map(({ brokerId }) => brokerId);
-  return brokers.length > 0
-    ? [{ type: 'behind', brokers }]
-    : [{ type: 'leads', leader: leader.brokerId, outOfIsr: without(replicas, isr) }];
+  const outOfIsr = without(replicas, isr);
+  const first: State =
+    brokers.length > 0
+      ? { type: 'behind', brokers }
+      : { type: 'leads', leader: leader.brokerId, outOfIsr };
+  const late = brokers.length > 0 ? brokers : outOfIsr;
+  return [first, ...hindrancesOf(late, (id) => fetchHindrance(view, id, leader.brokerId))];
 }
 
 /** Followers that fetch by themselves are often a record behind for a moment, which does not count. */
@@ -133,7 +138,11 @@ function selectionOf([first]: readonly State[]): Selection {
 /** The faults that are in effect, except those that `said` has. */
 function lastingFaults(view: ClusterView, said: readonly State[]): readonly State[] {
   const named = said.flatMap((state) =>
-    state.type === 'absent' ? state.brokers : state.type === 'absentLeader' ? state.leader : [],
+    state.type === 'absent' || state.type === 'diskFault'
+      ? state.brokers
+      : state.type === 'absentLeader'
+        ? state.leader
+        : [],
   );
   const brokers = view.brokers.filter(({ brokerId }) => !named.includes(brokerId));
   const withDisk = (isSlow: boolean): State | false => {

@@ -28,7 +28,7 @@ import {
   type PartitionChange,
 } from './key-events';
 import { NO_MEMORY, remembering, UNTOUCHED, FAILURES } from './memory';
-import { ACKNOWLEDGED, resultIn } from './results';
+import { resultIn } from './results';
 import {
   mainOf,
   type KeyEvent,
@@ -260,9 +260,19 @@ function belongsTo({ keyEvents, main }: StoryStep, next: KeyEvent, isSameCause: 
   return isSoon && keyEvents.some((each) => each.kind === kind && isSameChange(each, next));
 }
 
-function isOfCommit({ kind, partition }: KeyEvent, result: KeyEvent): boolean {
-  const isCommit = kind === 'commit' || kind === 'advance';
-  return isCommit && partition === result.partition && result.key.startsWith(ACKNOWLEDGED);
+/** Whether a result is the acknowledgement of records that a key event has committed. */
+function isOfCommit({ kind, partition, after }: KeyEvent, result: KeyEvent): boolean {
+  const { event } = result;
+  const end =
+    event.type === 'ProduceAcknowledged'
+      ? event.nextOffset
+      : event.type === 'RecordAcknowledged' && event.offset + 1;
+  return (
+    (kind === 'commit' || kind === 'advance') &&
+    partition === result.partition &&
+    end !== false &&
+    end <= after.view.partition.highWatermark
+  );
 }
 
 function isDecision({ kind }: KeyEvent): boolean {

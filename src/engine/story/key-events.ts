@@ -1,5 +1,5 @@
 /** Finds the key events of a story. These functions run for every recorded frame, so their first tests are cheap. */
-import type { SimulationEvent } from '#core/event';
+import type { EventOf, SimulationEvent } from '#core/event';
 import { isOfRecords, openWaits } from '#core/harms';
 import type { BrokerId, EndPoint, Ms } from '#core/ids';
 import type { Situation } from '#core/invariant';
@@ -65,10 +65,22 @@ export function foundInEvent(
     const isOfFetch = event.type === 'FetchAnswered' || event.type === 'FetchFailed';
     return { kind, key: isOfFetch ? `${key} ${event.leader}` : key, rejection };
   }
+  if (event.type === 'FetchFailed' && event.error === 'CONNECTION_LOST')
+    return isPastFault(wholeView(), event) ? { kind: 'failure', key: identityOf(event) } : null;
   const kind = kindOf(event, importance);
   if (event.type === 'IsrChangeProposed')
     return { kind: 'proposal', key: `${event.leader} ${event.proposed.join()}` };
   return kind === null ? null : { kind, key: identityOf(event) };
+}
+
+/** Whether a fetch fails although the fault that lost it is over. That explains why a follower was late to resume. */
+function isPastFault(view: ClusterView, { broker, leader }: EventOf<'FetchFailed'>): boolean {
+  const established = establishedLeader(view);
+  return (
+    established?.brokerId === leader &&
+    established.state === 'running' &&
+    !cannotFetch(view, broker, leader)
+  );
 }
 
 function kindOf(event: SimulationEvent, importance: Importance): Found['kind'] | null {

@@ -3,7 +3,7 @@ import type { ClusterView } from '#core/view';
 import type { Found } from './key-events';
 
 /** The key that all acknowledged writes share, so that a burst of them makes one step. */
-export const ACKNOWLEDGED = 'acknowledged';
+const ACKNOWLEDGED = 'acknowledged';
 
 /**
  * The key event for the result of a person's command, or null. Failures and changes are key events of their own. `given` is a whole

@@ -64,7 +64,7 @@ function nameOfResult(event: SimulationEvent): string {
 
 function nameOfFailure({ type }: SimulationEvent): string {
   if (type === 'RecordFailed' || type === 'ProduceAbandoned') return t().writeFails;
-  if (type === 'FetchRejected' || type === 'FetcherPartitionFailed') return t().fetchFails;
+  if (type.startsWith('Fetch')) return t().fetchFails;
   const isRead = type === 'PollFailed' || type === 'PositionChanged' || type === 'ReadRejected';
   return isRead ? t().readFails : t().failure;
 }

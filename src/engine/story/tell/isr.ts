@@ -32,7 +32,7 @@ export const tellIsrChange: Teller = (track, keyEvent) => {
   const proposal = proposalBehind(track, keyEvent, brokers);
   const { happened, statesIn } =
     proposal === undefined ? controllersReasons(track, keyEvent) : leadersReasons(track, proposal);
-  const accepted: readonly Told[] = proposal && change === 'expand' ? [{ type: 'accepted' }] : [];
+  const accepted: readonly Told[] = proposal ? [{ type: 'accepted' }] : [];
   return {
     happened: [
       { type: 'isrChanged', change, brokers, isr },
