@@ -132,7 +132,10 @@ function settingsFields(
     group: '',
     choices: SWITCH,
   });
-  const numbers = numberFields().map(([name, label, hint]): ConfigField => ({
+  const timesFirst = numberFields().toSorted(
+    ([one], [other]) => Number(TIMES.has(other)) - Number(TIMES.has(one)),
+  );
+  const numbers = timesFirst.map(([name, label, hint]): ConfigField => ({
     name: `kafka.${name}`,
     label,
     start: String(config[name]),
@@ -189,8 +192,7 @@ function settingsFields(
       ],
     },
     logDirsField(config),
-    ...numbers.filter(({ group }) => group === t().timesGroup),
-    ...numbers.filter(({ group }) => group === t().delaysGroup),
+    ...numbers,
     {
       name: 'kafka.metadataMs',
       label: t().metadataDelaysLabel,

@@ -1,6 +1,5 @@
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
-import type { Internal } from '#core/internals';
 import type { MetricKind, MetricValue } from '#core/metric';
 import type { Highlight } from '#core/subject';
 
@@ -24,8 +23,6 @@ export interface Staging {
   readonly named: readonly Highlight[];
   /** The marks that are hidden because the lesson has not introduced them yet. */
   readonly withheld: readonly Highlight[];
-  /** Limits the scenario's internal details to those that the current step is about; absent if all are shown. */
-  readonly internals?: readonly Internal[];
   readonly unusedCards: readonly CardName[];
   /** Whether any step shows metrics, so that the stage keeps room for their tiles. */
   readonly hasTiles: boolean;

@@ -15,7 +15,6 @@ import { progressOf } from '../../scenarios/conclusion';
 import { questionsIn } from '../../scenarios/questions';
 import { metricNamesIn } from './metric-tiles';
 import type { Script } from './script-shape';
-import { internalsNamedBy } from './step-internals';
 import { withStory } from './story-script';
 import type { EndingStep } from './subject';
 
@@ -70,13 +69,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   ].flatMap((step, commandNumber) => {
     if (step === undefined) return [];
     const named: NamedSubject = { metrics: metricNamesIn(step.text), ...step.subject };
-    const found = {
-      firstFrame,
-      frame: track.lastFrameOf(commandNumber),
-      named,
-      commandNumber,
-      text: step.text,
-    };
+    const found = { firstFrame, frame: track.lastFrameOf(commandNumber), named };
     firstFrame = found.frame + 1;
     return found;
   });
@@ -116,14 +109,16 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   ];
   // The essay invents Kafka piece by piece, so its lessons show nothing that they do not name.
   const isFigure = isScripted && isFigureLesson(scenario.id);
+  // A figure needs epochs only to show why the controller rejects a request.
   const coloursEpochs =
     !keepsStage ||
     lessonHighlights.length === 0 ||
-    lessonSteps.some(({ text }) => /epoch/i.test(text)) ||
-    (!isFigure &&
-      lessonHighlights.some(
-        (highlight) => highlight === 'truncation' || highlight === 'leaderEpoch',
-      ));
+    (isFigure
+      ? lessonHighlights.includes('alterPartition') &&
+        track.rows.kinds.includes('AlterPartitionAnswered')
+      : lessonHighlights.includes('leaderEpoch') ||
+        lessonHighlights.includes('truncation') ||
+        hasEpochs(scenario, track, lastShared));
   const longestLog = track.rows.logEndOffsets
     .flatMap((ends) => ends.slice(0, lastShared + 1))
     .reduce((most, end) => Math.max(most, end), 0);
@@ -137,18 +132,6 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
       : (scenario.withholds ?? []).filter(
           (highlight) => frame <= withholdsUpTo && !highlightsUpTo(frame).includes(highlight),
         );
-  // Only a built-in scenario's texts are searched for internals. A user's lesson can be in any language, and its author chose them.
-  const isBuiltIn = !isUserLessonId(scenario.id);
-  const internalsAt = (frame: FrameIndex): Pick<Staging, 'internals'> => {
-    const at = steps.findIndex((step) => step.frame >= frame);
-    const own = steps[at];
-    if (own === undefined || !isBuiltIn || scenario.internals === undefined) return {};
-    // The internals that a question on the way to the step, or right after it, mentions must be shown too.
-    const asked = scenario.steps
-      .slice(steps[at - 1]?.commandNumber ?? 0, own.commandNumber + 1)
-      .map(({ question }) => question?.ask ?? '');
-    return { internals: internalsNamedBy([own.text, ...asked].join(' '), own.named.topics ?? []) };
-  };
   const plan: PlaybackPlan = {
     hasLeadIn:
       track.rows.capabilities.network &&
@@ -180,7 +163,6 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
       use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
       withheld: withheldAt(frame),
-      ...internalsAt(frame),
       unusedCards,
       hasTiles,
       longestLog: keepsStage && track.partitionNames.length === 0 ? longestLog : null,
@@ -192,6 +174,15 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
         ? solutionEndingAt(frame, scenario, track)
         : stops.find((step) => step.frame === frame),
   };
+}
+
+/** Whether a scenario shows other epochs beside the leader epoch, or its only partition has changed its leader by a frame. */
+function hasEpochs({ internals = [] }: Scenario, track: TrackHandle, upTo: FrameIndex): boolean {
+  const leaders = track.partitionNames.length === 0 ? track.rows.leaders.slice(0, upTo + 1) : [];
+  return (
+    internals.some((each) => each === 'partitionEpoch' || each === 'brokerEpochs') ||
+    leaders.some((leader) => leader !== leaders[0])
+  );
 }
 
 /** How a figure of the essay draws a message, or [] to hide it. Errors and checks are hidden, because they show Kafka's names. */

@@ -51,9 +51,6 @@ export function emphasisOf(
       place === 0 || !isStoryStep({ use, isNamed }) || !ASIDE.includes(highlight),
   );
   const complete = isComplete(available);
-  const internals = available.filter(
-    (each) => complete || (staging.internals?.includes(each) ?? true),
-  );
   return {
     use,
     highlights,
@@ -65,7 +62,7 @@ export function emphasisOf(
     lessonHighlights: use === 'lesson' ? lessonHighlights : [],
     coloursEpochs: staging.coloursEpochs || available.includes('epochCache'),
     isComplete: complete,
-    internals,
+    internals: available,
     isOutcome: staging.isTryIt === true && isStop && isNamed && !complete,
     isFocused: isStop && !isOverview,
     added: [
