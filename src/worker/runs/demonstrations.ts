@@ -113,12 +113,13 @@ const KAFKA_MOVES: Record<SandboxGoal, Moves> = {
     sendRecord(script);
   },
   fenced(script, roles) {
-    const { leader, follower } = roles;
-    // A node that has missed the election keeps fetching from the old leader. That node is the consumer, or else a follower.
-    const hasConsumer = script.view.clients?.consumers.some(({ polling }) => polling) === true;
+    const { leader } = roles;
+    // The deposed leader proposes a smaller ISR once a follower lags. A steady producer sees to that after the followers have left.
+    if (!script.expectsWrites()) cutOffFollower(script, roles);
     const link = script.cause(faults.disconnection(script.view, leader, 'controller'));
-    if (!hasConsumer) script.cause(faults.disconnection(script.view, follower, 'controller'));
     awaitElection(script, roles);
+    script.waitUntil((view) => Boolean(brokerOf(view, leader)?.internals?.proposal));
+    script.wait(SETTLE_MS);
     script.give(...link.repair);
   },
   loss(script, roles) {

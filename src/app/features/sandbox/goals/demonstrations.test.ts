@@ -90,10 +90,27 @@ describe('after random clicks', () => {
   );
 });
 
-test('without a consumer, a follower’s fetch is fenced', async () => {
+describe('the request that Show me has fenced is the deposed leader’s', () => {
   const { config } = newSandbox();
-  const track = await openTrack('kafka', { ...config, clients: { producers: [], consumers: [] } });
-  expect(problemsOf(track, 'fenced')).toEqual([]);
+  test.each([
+    ['in a new sandbox', config],
+    ['without clients', { ...config, clients: { producers: [], consumers: [] } }],
+    ['with several partitions', newClusterSandbox().config],
+  ])('%s', async (_, settings) => {
+    const track = await openTrack('kafka', settings);
+    const { leader } = track.end.view.partition;
+    expect(problemsOf(track, 'fenced')).toEqual([]);
+    track.perform(wait(3_000));
+    const { moves } = defined(demonstrationOf(track, 1, 'fenced'));
+    for (const command of moves) track.perform(command);
+    const { event, after } = track.frame(defined(metGoalsOf(track.story).fenced));
+    expect(event).toMatchObject({
+      type: 'AlterPartitionAnswered',
+      error: 'FENCED_LEADER_EPOCH',
+      leader,
+    });
+    expect(after.view.partition.leader).not.toBe(leader);
+  });
 });
 
 test('a cluster in which a goal cannot be met has no demonstration', async () => {
