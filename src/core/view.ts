@@ -251,6 +251,8 @@ export interface WaiterView {
   /** The brokers whose logs must reach `target`; null if the request waits for the high watermark instead. */
   readonly captured: readonly BrokerId[] | null;
   readonly deadlineMs: Ms | null;
+  /** Present if the request is a retry of a batch that was already in the log. */
+  readonly isDuplicate?: true;
 }
 
 /** A request or response in flight; only with the `network` capability. */

@@ -265,12 +265,13 @@ function settingsView(state: KafkaState): Settings {
 function waiterViews(brokerId: BrokerId, leading: Leading): readonly WaiterView[] {
   return mapped(
     endsOf(leading.waiters, WAITERS_LISTED),
-    ({ request, requiredOffset, deadlineMs }) => ({
+    ({ request, requiredOffset, deadlineMs, duplicate }) => ({
       request,
       broker: brokerId,
       target: requiredOffset,
       captured: null,
       deadlineMs,
+      ...(duplicate && { isDuplicate: true as const }),
     }),
   );
 }

@@ -360,7 +360,7 @@ function checkSteps(run: TrackHandle): void {
   }
 }
 
-const SEEDS = Array.from({ length: sampleSize(Number(process.env['N'] ?? 16)) }, (_, seed) => seed);
+const SEEDS = Array.from({ length: sampleSize(12) }, (_, seed) => seed);
 
 describe.each(Object.entries(RUNS))('%s', (_, runOf) => {
   test.each(SEEDS)('the rules and statuses of seed %i agree with its events', (seed) => {

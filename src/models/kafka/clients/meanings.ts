@@ -20,6 +20,7 @@ import {
   positionSentence,
   lostSentence,
 } from '../narration/clients';
+import { attemptOutcome, retryNotes } from '../narration/produce';
 import type { ClientEvent, ClientEventOf } from './events';
 
 /** How many values a sentence names. */
@@ -64,10 +65,10 @@ export const CLIENT_MEANINGS: Meanings<ClientEvent['type']> = {
     subject: ['produce'],
     cause: (rows, { retries }, before) =>
       retries === 0 ? null : lastKind(rows, before, 'RecordRetried'),
-    sentence: ({ value, broker, retries, acks }) =>
+    sentence: ({ value, broker, retries, acks, record }, before) =>
       retries === 0
         ? t().sent(quoted([value]), broker, acks)
-        : t().resent(quoted([value]), broker, retries),
+        : paragraph([t().resent(quoted([value]), broker, retries), ...retryNotes(before, record)]),
   },
   RecordRetried: {
     importance: IMPORTANCE.wait,
@@ -79,8 +80,13 @@ export const CLIENT_MEANINGS: Meanings<ClientEvent['type']> = {
         ? lastAbout(rows, broker, before, 'IsrCommitted', 'BecameLeader', 'ConfigChanged')
         : lastAbout(rows, broker, before, 'NodeChanged', 'BecameFollower', 'RecordSent');
     },
-    sentence: ({ value, brokerError, backoffMs }) =>
-      t().retried(quoted([value]), brokerError, milliseconds(backoffMs)),
+    sentence(event, before) {
+      const [value, time] = [quoted([event.value]), milliseconds(event.backoffMs)];
+      const outcome = attemptOutcome(before, event);
+      return outcome === null
+        ? t().retried(value, event.brokerError, time)
+        : t().retriedAfter(value, event.brokerError, outcome, time);
+    },
   },
   RecordAcknowledged: {
     importance: IMPORTANCE.acknowledgement,
@@ -104,7 +110,10 @@ export const CLIENT_MEANINGS: Meanings<ClientEvent['type']> = {
       brokerError === null
         ? null
         : lastKind(rows, before, reason === 'error' ? 'RecordSent' : 'RecordRetried'),
-    sentence: failedSentence,
+    sentence(event, before) {
+      const outcome = event.reason === 'error' ? attemptOutcome(before, event) : null;
+      return paragraph([failedSentence(event), ...(outcome === null ? [] : [outcome])]);
+    },
   },
   ProducerEpochBumped: {
     importance: IMPORTANCE.request,

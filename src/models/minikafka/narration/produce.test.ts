@@ -55,7 +55,7 @@ describe('sentenceOf a produce request', () => {
     expect(narrate(CONFIG, produce('all', 'b'), { type: 'removeFromIsr', broker: 2 })).toEqual([
       'Broker 2 is removed from the ISR. The next refresh may add it back.',
       'The high watermark advances to 1. Broker 1 is the only in-sync replica.',
-      'Broker 1 cannot acknowledge the appended request for “b”. The ISR size is 1, and min.insync.replicas is 2. The producer cannot tell whether the write succeeded.',
+      'Broker 1 cannot acknowledge the request for “b”, because the ISR size is 1 and min.insync.replicas is 2. The error does not remove the appended record from the log. The producer cannot tell whether the write succeeded.',
     ]);
     expect(narrate(CONFIG, produce('all', 'b'), promote(2)).at(-1)).toBe(
       'The pending request for “b” fails because the leader epoch has changed. The producer cannot tell whether the write succeeded.',
