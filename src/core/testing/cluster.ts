@@ -152,6 +152,7 @@ function brokerView(
       cleanShutdown: false,
       epochs: [],
       isr: leads ? registration.isr : [],
+      isrCandidates: [],
       proposal: leads ? (picture.proposal ?? null) : null,
       maximalIsr: leads ? registration.isr : [],
       parked: [],

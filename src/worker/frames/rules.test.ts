@@ -381,9 +381,9 @@ describe('the scenarios', () => {
         frames.flatMap(({ rule }) => [
           deciderText(rule),
           ...('error' in rule.verdict ? [] : [verdictText(rule.verdict)]),
-          ...rule.checks
-            .flatMap((one) => ('left' in one ? [one.left, one.right] : one))
-            .map(labelText),
+          ...rule.checks.flatMap((one) =>
+            'left' in one ? [one.left, one.right].map(labelText) : labelText(one),
+          ),
         ]);
       const english = wordsOf();
       for (const status of frames.flatMap(({ statuses }) => statuses))

@@ -27,6 +27,7 @@ const KAFKA: BrokerInternals = {
   cleanShutdown: false,
   epochs: [],
   isr: [],
+  isrCandidates: [],
   proposal: null,
   maximalIsr: [],
   followers: [],

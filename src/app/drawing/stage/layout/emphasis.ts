@@ -70,7 +70,7 @@ export function emphasisOf(
         (highlight) => highlights.includes(highlight) || !subject.highlights.includes(highlight),
       ),
       ...(isStop ? highlights : []),
-      ...(internals.includes('producerState') ? (['sequenceNumbers'] as const) : []),
+      ...(available.includes('producerState') ? (['sequenceNumbers'] as const) : []),
     ],
     withheld: complete ? [] : withheld,
     unusedCards: complete ? [] : unusedCards,
