@@ -21,10 +21,10 @@ export function isrConditionsOf(
   return {
     close: compare('lag', leader.log.endOffset - end, '<=', 'cap', replicaLagMaxOffsets),
     recent: compare(
-      'age',
+      'fetch age (ms)',
       nowMs - (follower.lastFetchMs ?? -Infinity),
       '<=',
-      'limit',
+      'limit (ms)',
       replicaLagTimeMaxMs,
     ),
     committed: compare('LEO', end, '>=', 'HW', partition.highWatermark),

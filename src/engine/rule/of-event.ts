@@ -11,6 +11,7 @@ import type { Check, Decider, Decision } from './rule';
 export function decisionIn(event: SimulationEvent, view: ClusterView): Decision | null {
   const { why } = event;
   const first = why.compared.slice(0, 1).map((each) => checkOf(each));
+  const last = why.compared.slice(-1).map((each) => checkOf(each));
   const by = (broker?: BrokerId | null): Decider =>
     view.controller === null ? 'cluster' : (broker ?? 'controller');
   switch (event.type) {
@@ -73,13 +74,20 @@ export function decisionIn(event: SimulationEvent, view: ClusterView): Decision 
         : null;
     case 'RecordsRead':
       return decided('cluster', first, { kind: 'reads', count: event.records.length });
+    case 'RecordsPolled':
+      return decided(event.broker, last, { kind: 'reads', count: event.records.length });
+    case 'ProduceAcknowledged':
+    case 'RecordAcknowledged': {
+      // Only acks=all and the recognition of a duplicate compare anything.
+      const checks = why.compared.slice(0, 2).map((each) => checkOf(each));
+      return checks.length > 0 ? decided(by(event.broker), checks, { kind: 'acknowledges' }) : null;
+    }
     case 'RecordRetried': {
       // The producer's own limits are the last two comparisons. Any before those explain the error.
       const reasons = { ...why, compared: why.compared.slice(0, -2) };
       if (reasons.compared.some(({ holds }) => !holds))
         return rejection(event.broker, event.brokerError, reasons, view);
-      const inTime = why.compared.slice(-1).map((each) => checkOf(each));
-      return decided('producer', reasons.compared.length > 0 ? first : inTime, { kind: 'retries' });
+      return decided('producer', reasons.compared.length > 0 ? first : last, { kind: 'retries' });
     }
     case 'RecordFailed':
       return decided('producer', first, { kind: 'fails', error: event.exception });
@@ -93,8 +101,7 @@ export function decisionIn(event: SimulationEvent, view: ClusterView): Decision 
       const { broker, error, api, values } = event;
       if (error !== null) return rejection(broker, error, why, view);
       if (api !== 'Fetch' || event.diverging !== null) return null;
-      const readable = why.compared.slice(-1).map((each) => checkOf(each));
-      return decided(broker, readable, { kind: 'reads', count: values.length });
+      return decided(broker, last, { kind: 'reads', count: values.length });
     }
     case 'FetchAnswered':
     case 'FetchFailed':

@@ -46,7 +46,8 @@ export function at(broker: BrokerId, position: number | null): Term {
 export function lowest(decider: Decider, positions: readonly Term[], offset: number): Decision {
   const least = Math.min(...positions.map(({ value }) => value ?? -1));
   const kind = least === offset ? 'highWatermark' : least < offset ? 'stays' : 'notRecomputed';
-  return { decider, positions, checks: [], settings: [], verdict: { kind, offset } };
+  const sorted = positions.toSorted((one, other) => (one.broker ?? 0) - (other.broker ?? 0));
+  return { decider, positions: sorted, checks: [], settings: [], verdict: { kind, offset } };
 }
 
 function highWatermarkOf(

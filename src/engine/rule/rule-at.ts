@@ -13,8 +13,8 @@ import { decisionInState, deposedLeader } from './of-state';
 import type { Decision, Rule } from './rule';
 
 /**
- * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. If a lesson's
- * step ends here, `from` is its first frame, and whatever was decided since then counts as recent.
+ * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. If the frame is
+ * in a lesson's step, `from` is that step's first frame, and only what was decided since then counts as recent.
  */
 export function ruleAt(track: TrackHandle, frame: Frame, from?: FrameIndex): Rule {
   const { index, commandNumber } = frame;
@@ -22,12 +22,16 @@ export function ruleAt(track: TrackHandle, frame: Frame, from?: FrameIndex): Rul
   const since = from ?? (isClock ? index : (track.commandStarts[commandNumber] ?? index));
   let partition = track.partition ?? frame.event.partition ?? 0;
   for (const step of stepsBack(track.story, index)) {
-    const isRecent = isClock && timeOf(track, index) - timeOf(track, step.to) <= NEWS_MS;
+    const isRecent =
+      isClock && from === undefined && timeOf(track, index) - timeOf(track, step.to) <= NEWS_MS;
     if (step.to < since && !isRecent) break;
     const keyEvents = keyEventsIn(step, track.partition);
     if (keyEvents.length === 0) continue;
     const rule = ruleOfStep(step, track.partition);
-    if (rule !== null) return rule;
+    // A leader's positions move on at once, and the state has the same rule with their newest values.
+    const isOutdated =
+      rule?.verdict.kind === 'highWatermark' && rule.decider !== 'cluster' && rule.frame !== index;
+    if (rule !== null && !isOutdated) return rule;
     // A fault or a stall decides nothing, so the rule shows what follows from it.
     partition = track.partition ?? step.main.partition ?? partition;
     break;
@@ -59,8 +63,8 @@ function ruleOfStep(step: StoryStep, partition: PartitionIndex | null): Rule | n
 }
 
 function decisionOf({ kind, event, after: { view }, harm, count }: KeyEvent): Decision | null {
-  // These two are states, which the story notices at some unrelated event.
-  if (kind === 'stall') return null;
+  // These are states, which the story notices at some unrelated event.
+  if (kind === 'stall' || kind === 'wait') return null;
   if (kind === 'twoLeaders') return deposedLeader(view);
   if (harm === undefined) return decisionIn(event, view);
   const kept = checkOf(condition('in the leader’s log', false));

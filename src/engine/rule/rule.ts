@@ -56,7 +56,15 @@ export type Verdict =
   | { readonly kind: 'truncates' | 'restartsLog'; readonly offset: Offset }
   | { readonly kind: 'lost' | 'reads' | 'copies'; readonly count: number }
   | { readonly kind: 'rejects' | 'fails'; readonly error: string }
-  | { readonly kind: 'noLeader' | 'retries' | 'hasQuorum' | 'noQuorum' | 'resetsPosition' }
+  | {
+      readonly kind:
+        | 'noLeader'
+        | 'acknowledges'
+        | 'retries'
+        | 'hasQuorum'
+        | 'noQuorum'
+        | 'resetsPosition';
+    }
   | { readonly kind: 'assigns'; readonly brokers: readonly BrokerId[] };
 
 export interface Decision {

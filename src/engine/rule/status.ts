@@ -3,7 +3,7 @@ import type { SimulationEvent } from '#core/event';
 import type { BrokerId, Ms } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import { hasHalted, isReplicaOffline, logDirOf } from '#core/log-dir-view';
-import { lagsOf } from '#core/timeouts';
+import { lagsOf, type Timeout } from '#core/timeouts';
 import { brokerOf, type BrokerView, type ClusterView } from '#core/view';
 
 export type Status =
@@ -50,11 +50,12 @@ export function statusesIn(
   events: readonly SimulationEvent[],
 ): readonly BrokerStatus[] {
   const { view } = situation;
+  const lags = lagsOf(view);
   return view.brokers.map((broker) => ({
     broker: broker.brokerId,
     ...(processStatus(broker) ??
       roleStatus(view, broker) ??
-      followerStatus(situation, broker, events)),
+      followerStatus(situation, broker, events, lags)),
   }));
 }
 
@@ -109,6 +110,7 @@ function followerStatus(
   { view, history }: Situation,
   broker: BrokerView,
   events: readonly SimulationEvent[],
+  lags: readonly Timeout[],
 ): Status {
   const { brokerId, believes, internals, log } = broker;
   const { leader, isr } = view.partition;
@@ -122,7 +124,7 @@ function followerStatus(
   const followed = believes?.leader ?? null;
   if (followed !== null && followed !== leader && followed !== brokerId)
     return { kind: 'stillFollows', leader: followed };
-  const lag = lagsOf(view).find((each) => each.brokerId === brokerId && isr.includes(brokerId));
+  const lag = lags.find((each) => each.brokerId === brokerId && isr.includes(brokerId));
   if (lag !== undefined) return { kind: internals === null ? 'idle' : 'lags', ms: lag.elapsedMs };
   const cause = registrationStatus(view, broker) ?? diskStatus(broker);
   if (cause !== null) return cause;

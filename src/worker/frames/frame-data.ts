@@ -101,7 +101,7 @@ export function frameData(
     startMs: startMsOf(track),
     transition: script.drawn ? withFlights(transition, script.drawn) : transition,
     ...(hurry !== undefined && { hurry }),
-    rule: ruleAt(track, shown, step?.firstFrame),
+    rule: ruleAt(track, shown, (step ?? script.plan.stepAt(frame.index))?.firstFrame),
     statuses:
       whole === null
         ? statusesIn(frame.after, [frame.event, ...subject.events])

@@ -12,7 +12,7 @@ import { eachPartition } from '#engine/partitions/each-partition';
 import type { Check, Rule, Term } from '#engine/rule/rule';
 import type { BrokerStatus } from '#engine/rule/status';
 import { deciderText, labelText, statusText, valueTexts, verdictText } from '#engine/rule/words';
-import { stepsIn } from '#engine/story/step';
+import { STATES, stepsIn } from '#engine/story/step';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
 import { loadLanguage } from '#i18n/load';
 import { choose, ENGLISH } from '#i18n/texts';
@@ -142,7 +142,7 @@ function agrees(rule: Rule, { event, before, after }: Frame): boolean {
     }
     case 'qualifies':
     case 'doesNotQualify':
-      return checks.length === 3 && allMet === (verdict.kind === 'qualifies');
+      return isOfLag && checks.length === 3 && allMet === (verdict.kind === 'qualifies');
     case 'assigns':
       return same(verdict.brokers, is.replicas) && !same(was.replicas, is.replicas);
     case 'elects':
@@ -198,6 +198,8 @@ function agrees(rule: Rule, { event, before, after }: Frame): boolean {
       );
     case 'fails':
       return 'exception' in event && event.exception === verdict.error;
+    case 'acknowledges':
+      return event.type.endsWith('Acknowledged') && allMet;
     case 'retries':
       return event.type === 'RecordRetried' && allMet;
     case 'resetsPosition':
@@ -335,20 +337,27 @@ function checkRun(run: TrackHandle): void {
 
 /** A step in which something is decided shows that decision, and any other step still has values to show. */
 function checkSteps(run: TrackHandle): void {
-  for (const { from, to, keyEvents } of stepsIn(run.story)) {
+  for (const { from, to, keyEvents, main } of stepsIn(run.story)) {
     const { index, rule, statuses, cluster, group } = dataAt(run, to);
     checkRule(run, group?.last ?? index, rule);
     const about = `frames ${from} to ${to}: ${JSON.stringify(rule)}`;
     const isDecided = keyEvents.some(
-      ({ event, rejection, harm }) =>
-        (rejection !== undefined && event.type !== 'LeaderDiscovered') ||
-        harm !== undefined ||
-        ['LogTruncated', 'IsrChangeProposed', 'LeaderElected', 'HighWatermarkAdvanced'].includes(
-          event.type,
-        ) ||
-        (event.type === 'PartitionChanged' && event.before?.isr.join() !== event.after.isr.join()),
+      ({ kind, event, rejection, harm }) =>
+        !['stall', ...STATES].includes(kind) &&
+        ((rejection !== undefined && event.type !== 'LeaderDiscovered') ||
+          harm !== undefined ||
+          ['LogTruncated', 'IsrChangeProposed', 'LeaderElected'].includes(event.type) ||
+          (event.type === 'PartitionChanged' &&
+            event.before?.isr.join() !== event.after.isr.join())),
     );
     if (isDecided) expect(rule.frame ?? -1, about).toBeGreaterThanOrEqual(from);
+    if (main.event.type === 'HighWatermarkAdvanced' && ['commit', 'advance'].includes(main.kind)) {
+      const track = defined(eachPartition(run)[main.partition ?? 0]);
+      expect(dataAt(track, main.frame).rule.verdict).toEqual({
+        kind: 'highWatermark',
+        offset: main.event.to,
+      });
+    }
     const isBareError = 'error' in rule.verdict;
     expect(isBareError || rule.checks.length + rule.positions.length > 0, about).toBe(true);
     for (const status of statuses) {
