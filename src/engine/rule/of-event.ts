@@ -27,7 +27,7 @@ export function decisionIn(event: SimulationEvent, view: ClusterView): Decision 
       // A shrink first tests that the follower is behind at all, and an expansion goes on to test that it is not fenced.
       const checks = brokers.flatMap((broker) =>
         comparedFor(why, broker)
-          .slice(isShrink ? 1 : 0, 2)
+          .filter(({ left }) => left.name === (isShrink ? 'ms since caught up' : 'LEO'))
           .map((each) => checkOf(each, broker)),
       );
       const kind = isShrink ? 'proposesRemoval' : 'proposesAddition';
