@@ -91,7 +91,7 @@ function* withFault(
       : [];
   const varied = setting === undefined ? copy() : yield* replayUnder(model, shown, setting);
   const commands = commandsIn(varied);
-  if (commands.length === 0) throw notPossible();
+  if (commands.length === 0 || commandsIn(shown).length === 0) throw notPossible();
   const played = yield* playOut(varied, commands, acksOf(setting?.label) ?? earlierAcks);
   const without = yield* playOut(copy(), setting ? commandsIn(shown) : [], earlierAcks);
   const { track, start, before, faultEnd, acks, hasLastingFault } = played;

@@ -318,7 +318,7 @@ test('a running broker with an offline log directory is not stopped to recover',
 function lossesIn(track: TrackHandle): number {
   return eachPartition(track)
     .flatMap(({ end }) => slice(end.history.harms.ended))
-    .filter(({ kind }) => kind === 'lost').length;
+    .flatMap((harm) => (harm.kind === 'lost' ? harm.values : [])).length;
 }
 
 function stalledIn(track: TrackHandle): readonly boolean[] {
