@@ -43,7 +43,7 @@ const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Pre
       await page.getByRole('menuitem', { name: 'Crash at the worst moment' }).click();
       await page.mouse.move(0, 0);
       await page
-        .getByText('the same faults lose nothing')
+        .getByText('against 0 with acks=all')
         .waitFor({ state: 'attached', timeout: 60_000 });
     },
   ],
