@@ -128,8 +128,9 @@ function momentOf(track: TrackHandle, { keyEvents, main }: StoryStep, at?: Frame
 function isImplied({ kind, partition, event }: KeyEvent, all: readonly KeyEvent[]): boolean {
   if (kind === 'proposal')
     return all.some((each) => each.partition === partition && each.kind !== 'proposal');
-  if (event.type === 'FollowerFetched') return all.some((each) => each.kind !== 'result');
-  if (event.type === 'IsrUnchanged' || event.type === 'ProduceWaiting')
+  if (kind === 'result' && event.type === 'FollowerFetched')
+    return all.some((each) => each.kind !== 'result');
+  if (kind === 'result' && (event.type === 'IsrUnchanged' || event.type === 'ProduceWaiting'))
     return all.some((each) => each.event.type !== event.type);
   const isOfMember = event.type === 'NodeChanged' || event.type === 'VoterChanged';
   return isOfMember && all[0]?.event.type === 'ZoneChanged';
