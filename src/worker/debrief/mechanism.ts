@@ -46,8 +46,9 @@ function failureOf(
   const common = { value: harm.values[0] ?? null, frame, partition: track.partition ?? 0 };
   if (event.type === 'ProduceAbandoned') {
     const { broker = null } = requestOf(after.history.produceRequests, event.request) ?? {};
-    const isDown = broker !== null && !isUp(brokerOf(after.view, broker)?.state);
-    return { type: 'unanswered', broker: isDown ? broker : null, ...common };
+    const sent = track.frame(track.commandStarts[event.request] ?? frame).before;
+    const [wasUp, isStillUp] = [sent, after].map(({ view }) => isUp(brokerOf(view, broker)?.state));
+    return { type: 'unanswered', broker: wasUp && !isStillUp ? broker : null, ...common };
   }
   const isExpired = event.type === 'RecordFailed' && event.reason !== 'error';
   const error =
