@@ -4,8 +4,7 @@ import type { FrameIndex } from '#core/ids';
 import { firstIndex } from '#core/first-index';
 import { requestOf } from '#core/produce-requests';
 import { holdsBatch } from '#core/log';
-import { OUTAGE_AFTER_MS } from '#core/scoreboard';
-import { storedFailuresOf } from '#core/scoreboard-of';
+import { scoreboardOf, storedFailuresOf } from '#core/scoreboard-of';
 import { slice } from '#core/vector';
 import { frameAt, framesIn, type Span } from '#engine/frame-at-time';
 import { batchIn, framesOfRecord, holdersOf } from '#engine/story/record-frames';
@@ -52,12 +51,14 @@ function united(spans: readonly Span[]): readonly Span[] {
   return all;
 }
 
-/** Whether a simulated producer had an acknowledgement in the middle of one of these waits. Only a hand-made request waits on then. */
+/** Whether a write was acknowledged in the middle of one of these waits. Simulated producers and hand-made requests wait separately. */
 function hasAcknowledgement(track: TrackHandle, waits: readonly Span[]): boolean {
   if (track.end.history.produceRequests.promises.size === 0) return false;
-  const countAt = (ms: number): number =>
-    track.frame(frameAt(track, ms)).after.view.clients?.scoreboard.acknowledged ?? 0;
-  return waits.some(({ fromMs, toMs }) => countAt(toMs - 1) > countAt(fromMs + OUTAGE_AFTER_MS));
+  const countAt = (ms: number): number => {
+    const { view, history } = track.frame(frameAt(track, ms)).after;
+    return scoreboardOf(view, history.produceRequests).acknowledged;
+  };
+  return waits.some(({ fromMs, toMs }) => countAt(toMs - 1) > countAt(fromMs));
 }
 
 /** Whether a failed outcome has a request whose records may have been stored. The producer's card calls such a request unknown. */

@@ -30,7 +30,7 @@ export type OutcomeFact = Readonly<
       ms: Ms;
       times: number;
       isOpen: boolean;
-      /** Whether a simulated producer had acknowledgements during the wait, so that only hand-made requests waited. */
+      /** Whether other writes were acknowledged during the wait. */
       isPartial: boolean;
     }
   /** No record is lost that was sent or found lost during the wait. */
