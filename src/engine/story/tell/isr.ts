@@ -22,8 +22,8 @@ export const tellIsrChange: Teller = (track, keyEvent) => {
   const change = kind === 'shrink' ? 'shrink' : 'expand';
   const brokers = change === 'shrink' ? without(was, isr) : without(isr, was);
   const flapping: readonly Told[] = flaps === undefined ? [] : [{ type: 'flapping', ...flaps }];
-  // MiniKafka's own sentence lists the conditions that it compared.
-  if (event.type === 'IsrChanged')
+  // MiniKafka's own sentence lists the conditions that it compared. An ISR that exchanges members does not simply shrink.
+  if (event.type === 'IsrChanged' || (change === 'shrink' && isr.length >= was.length))
     return {
       happened: [ownEvent(keyEvent), ...flapping],
       statesIn: ({ view }) =>
