@@ -35,8 +35,12 @@ export const tellTruncation: Teller = (track, keyEvent) => {
 export const tellLoss: Teller = (track, keyEvent) => {
   const { harm, count, frame } = keyEvent;
   if (harm === undefined) return tellEvent(track, keyEvent);
-  const { values, isAcknowledged } = harm;
+  const { values } = harm;
   const { frame: last = frame } = keyEvent.last ?? {};
+  const { ended } = track.frame(last).after.history.harms;
+  const isAcknowledged = slice(ended, keyEvent.before.history.harms.ended.size).every(
+    (each) => each.kind !== 'lost' || each.isAcknowledged,
+  );
   const partition = keyEvent.partition;
   return {
     happened: [
