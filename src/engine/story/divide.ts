@@ -309,7 +309,7 @@ function withKeyEvent(all: readonly KeyEvent[], next: KeyEvent): readonly KeyEve
 }
 
 function isArrival({ event }: KeyEvent): boolean {
-  return event.type === 'FetchFailed' || event.type === 'AlterPartitionFailed';
+  return ['FetchFailed', 'AlterPartitionFailed', 'LeaderDiscovered'].includes(event.type);
 }
 
 function firstFrameOf(
