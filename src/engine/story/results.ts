@@ -32,6 +32,7 @@ export function resultIn(event: SimulationEvent, given: ClusterView, frame: numb
     case 'ProduceWaiting':
       return own(!given.capabilities.network);
     case 'ClientAnswered':
+    case 'DeleteRecordsAnswered':
     case 'RecordsRead':
     case 'IsrUnchanged':
     case 'ProducerOpened':
