@@ -2,10 +2,15 @@ import type { RecordValue } from '#core/log';
 import {
   braces,
   brokersNamed,
+  capitalized,
+  ended,
+  firstSentence,
   namedPartitions,
   nodeNamed,
+  paragraph,
   quoted,
   roundedDuration,
+  wordCount,
 } from '#i18n/words';
 import t from '#texts/step-words';
 import type { TrackHandle } from '../../track-handle';
@@ -18,6 +23,15 @@ function recordsNamed(values: readonly RecordValue[]): string {
   return values.length > NAMED_MAX ? t().records(values.length) : quoted(values);
 }
 
+const HEADLINE_WORDS_MAX = 16;
+
+/** Makes the reason after a colon a sentence of its own, if the first sentence is too long for a headline. */
+function withShortHeadline(text: string): string {
+  if (wordCount(firstSentence(text)) <= HEADLINE_WORDS_MAX) return text;
+  const [, start, reason] = /^((?:[^:“]|“[^”]*”)+): (.+)$/.exec(text) ?? [];
+  return start && reason ? paragraph([ended(start), capitalized(reason)]) : text;
+}
+
 /** A happening as a sentence, which may begin in lower case. The model's words for an event can be several sentences. */
 export function sentenceOf(track: TrackHandle, fact: Happening): string {
   const who = 'brokers' in fact ? brokersNamed(fact.brokers) : '';
@@ -27,7 +41,9 @@ export function sentenceOf(track: TrackHandle, fact: Happening): string {
     case 'event': {
       const unnamed = { ...fact.event };
       delete unnamed.partition;
-      return track.inPartition(null).sentenceOf(unnamed, fact.before, fact.after);
+      return withShortHeadline(
+        track.inPartition(null).sentenceOf(unnamed, fact.before, fact.after),
+      );
     }
     case 'repeated':
       return t().repeated(fact.what, fact.count, fact.ms === 0 ? null : roundedDuration(fact.ms));
