@@ -1,7 +1,7 @@
 /** Commits, stalls and long waits. */
 import { openWaits } from '#core/harms';
 import type { BrokerId, Offset } from '#core/ids';
-import { recordsBetween } from '#core/log';
+import { emptyLog, firstDifference, recordsBetween } from '#core/log';
 import { brokerOf, type ClusterView } from '#core/view';
 import { commitBlockers, present, readBlockers, writeBlockers } from '../blockers';
 import { ownEvent, type Teller } from './telling';
@@ -16,9 +16,17 @@ export const tellAdvance: Teller = (_, keyEvent) => {
   const { kind, before, after } = keyEvent;
   const { view } = after;
   const { leader, highWatermark } = view.partition;
-  const values = leadersValues(view, before.view.partition.highWatermark, highWatermark);
+  const from = before.view.partition.highWatermark;
+  const values = leadersValues(view, from, highWatermark);
+  const logOf = (id: BrokerId | null) => brokerOf(view, id)?.log ?? emptyLog();
   const hasAll = (ids: readonly BrokerId[]): boolean =>
-    ids.every((id) => (brokerOf(view, id)?.log.endOffset ?? 0) >= highWatermark);
+    ids
+      .map(logOf)
+      .every(
+        (log) =>
+          log.endOffset >= highWatermark &&
+          firstDifference(log, logOf(leader), from, highWatermark) === null,
+      );
   // Prefer the controller's ISR, which the picture shows, although the leader may not know of it yet.
   const isr = [view.partition.isr, brokerOf(view, leader)?.internals?.isr ?? []].find(
     (ids) => ids.length > 0 && hasAll(ids),
