@@ -171,7 +171,9 @@ export function findChanges(found: Found[], change: PartitionChange, hasCommitte
     found.push({ kind, key: String(is.leaderEpoch) });
   } else if (!isSame(was.isr, is.isr)) {
     const kind = without(was.isr, is.isr).length > 0 ? 'shrink' : 'expand';
-    const flaps = Object.entries(withMoves(memory.isrMoves, was.isr, is.isr))
+    // MiniKafka's restart is a repair, which ends all flapping.
+    const known = event.type === 'ClusterOpened' ? {} : memory.isrMoves;
+    const flaps = Object.entries(withMoves(known, was.isr, is.isr))
       .map(([broker, moves]) => ({ broker: Number(broker), ...moves }))
       .find(
         ({ broker, shrinks }) =>

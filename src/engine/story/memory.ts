@@ -52,7 +52,7 @@ function inPartition(known: PartitionMemory, keyEvent: KeyEvent, index: number):
   if (is('election')) watermark = 'elected';
   let { isrMoves, explainedWaits } = known;
   if (is('fault', 'repair')) isrMoves = {};
-  if (is('shrink', 'expand', 'election', 'leaderless'))
+  if (is('shrink', 'expand', 'election', 'leaderless') && keyEvent.event.type !== 'ClusterOpened')
     isrMoves = withMoves(isrMoves, before.view.partition.isr, view.partition.isr);
   if (is(...CHANGES)) explainedWaits = [];
   const explained = is('wait') && key === 'stuck' ? 'stuck' : 'paused';
