@@ -1,0 +1,51 @@
+/** Seeded runs of both models. */
+import fc from 'fast-check';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/config';
+import { defined } from '#core/testing/defined';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import { kafka } from '#models/kafka/model';
+import {
+  anyOutageWalk,
+  anyTopicsWalk,
+  anyWalk,
+  anyZoneWalk,
+  walk,
+} from '#models/kafka/testing/walk';
+import { miniKafka } from '#models/minikafka/model';
+import { anyRun } from '#models/minikafka/testing/arbitrary';
+import { commandsWith, messOf } from '#worker/debrief/testing/mess';
+
+export interface Run {
+  readonly modelId: string;
+  readonly config: ClusterConfig;
+  readonly commands: readonly Command[];
+}
+
+export function played({ modelId, config, commands }: Run): TrackHandle {
+  const track = modelId === 'kafka' ? openTrackOf(kafka, config) : openTrackOf(miniKafka, config);
+  for (const command of commands) track.perform(command);
+  return track;
+}
+
+const walking =
+  (walks: ReturnType<typeof anyWalk>) =>
+  (seed: number): Run => {
+    const { config, wishes } = defined(fc.sample(walks, { seed, numRuns: 1 })[0]);
+    return { modelId: 'kafka', config, commands: walk(config, wishes).commands };
+  };
+
+export const RUNS: Record<string, (seed: number) => Run> = {
+  'one partition': walking(anyWalk(30)),
+  zones: walking(anyZoneWalk(20)),
+  'several partitions': walking(anyTopicsWalk(12)),
+  outages: walking(anyOutageWalk(12)),
+  'busy clients'(seed) {
+    const { config, faults, lengthMs } = messOf(seed);
+    return { modelId: 'kafka', config, commands: commandsWith(faults, lengthMs) };
+  },
+  MiniKafka: (seed) => ({
+    modelId: 'minikafka',
+    ...defined(fc.sample(anyRun(60), { seed, numRuns: 1 })[0]),
+  }),
+};
