@@ -40,7 +40,7 @@ test('a wiped broker that is elected while it is down loses nothing', async () =
   expect(events).toContain('elects broker 2 in epoch 1, although that broker is down');
   expect(end).toContain('\n“new” was acknowledged and then lost.\n');
   expect(end).toContain('1 acknowledged record was lost: “new”.');
-  expect(end).not.toContain('“old”');
+  expect(end).not.toMatch(/“old” was|(lost|without).*“old”/);
 });
 
 test('a record that a later leader brings back is not lost', async () => {
@@ -102,7 +102,7 @@ test.each([
   [[{ type: 'electLeader', election: 'unclean' }, wait(100)], 'rejected', /had no effect/],
   [[{ type: 'runUntil', until: { kind: 'isrChange' }, limitMs: 100 }], 'changed', /gave up/],
   [[ALTER], 'undelivered', /its request has not arrived/],
-  [[ALTER, DOWN, UP, wait(5_000)], 'undelivered', /its request was lost/],
+  [[ALTER, DOWN, UP, wait(5_000)], 'undelivered', /nothing received its request/],
 ])('a command that does not do what it says is named: %j', async (commands, kind, words) => {
   const { end } = await printed({ commands });
   expect(end).toMatch(words);
@@ -140,7 +140,7 @@ const CUT_OFF = { type: 'disconnect', node: 1, peer: 'client' };
 test.each<[RunFile, RegExp]>([
   [
     { commands: [CUT_OFF, { type: 'read' }, { type: 'reconnect', node: 1 }] },
-    /Command 2 \(read\) had no effect, because its request was lost/,
+    /Command 2 \(read\) had no effect, because nothing received its request/,
   ],
   [
     { commands: [...each('crash', 1), ...each('start', 1), wait(20_000)] },
@@ -259,7 +259,7 @@ test('a debrief says that the last ISR member wins with an empty log', async () 
   ];
   const { end } = await printed({ config: { kafka: '3.9' }, commands }, '--explain');
   expect(end).toContain(
-    'Broker 1 wins a clean election, although its log lacks committed records.',
+    'Broker 1 led the partition after losing its copy of “a”, which had been acknowledged',
   );
 });
 

@@ -323,11 +323,13 @@ test('a what-if plays to its outcome and its causes in both windows, and then th
     }
     await go(1);
   }
-  expect(presentation.slide?.text).toContain('The controller got no heartbeat from broker 1');
+  expect(presentation.slide?.text).toContain('the registered leader, broker 1, was down');
 
   presentation.ask({ fault: 'crash', target: 2 });
   await arrived();
-  expect(presentation.spoken).toMatch(/^Writes paused for at least[^]*min.insync.replicas is 2/);
+  expect(presentation.spoken).toMatch(
+    /^Writes paused for at least[^]*smaller than min.insync.replicas=2/,
+  );
   // No press waits for the one before it.
   presentation.navigation.steps.forEach(() => {
     presentation.go(1);

@@ -31,7 +31,7 @@ const REJECTIONS = [
 ];
 const OTHERS = ['CommandNotApplicable', 'RunEnded', 'NodeChanged', 'MessageChanged'];
 const TELLING = new Set([...RESPONSES, ...REJECTIONS, ...OTHERS]);
-const LOST = 'had no effect, because its request was lost.';
+const LOST = 'had no effect, because nothing received its request.';
 /** Frames whose messages are in memory at once. */
 const TRAFFIC_FRAMES = 1_000;
 

@@ -47,7 +47,11 @@ interface Case {
 }
 
 const CASES: readonly Case[] = [
-  ...Object.entries(INCIDENTS).map(([name, runOf]): Case => ({ name, play: () => played(runOf()), isIncident: true })),
+  ...Object.entries(INCIDENTS).map(([name, runOf]): Case => ({
+    name,
+    play: () => played(runOf()),
+    isIncident: true,
+  })),
   ...Object.entries(GENERATORS).flatMap(([name, play]) =>
     sampled(SEEDS, 15).map((seed) => ({ name: `${name}, seed ${seed}`, play: () => play(seed) })),
   ),
@@ -67,7 +71,9 @@ async function review(one: Case) {
   if (known !== undefined) return known;
   const run = one.play();
   const isExplained = one.isIncident === true || run.frameCount <= EXPLAINED_FRAMES_MAX;
-  const debriefs = isExplained ? debriefsOf(await loadModel(run.modelId), run) : outcomeTextsOf(run);
+  const debriefs = isExplained
+    ? debriefsOf(await loadModel(run.modelId), run)
+    : outcomeTextsOf(run);
   const texts = [...narrationOf(run), ...debriefs];
   const { evidence, problems } = reviewOf(run, texts, chinese);
   tryCorruptions(evidence, texts, rejected);

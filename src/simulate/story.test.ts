@@ -32,7 +32,8 @@ function demandsOf({ index, event, before, after }: Frame): readonly Demand[] {
   if (was.isr.join() !== is.isr.join())
     demands.push({
       kinds: ['shrink', 'expand', 'election', 'leaderless'],
-      isMetBy: (one) => isOwn(one, 'isrChanged') || one.type === 'isr' || one.type === 'belowMinIsr',
+      isMetBy: (one) =>
+        isOwn(one, 'isrChanged') || one.type === 'isr' || one.type === 'belowMinIsr',
     });
   if (event.type === 'LogTruncated')
     demands.push({ kinds: ['truncation'], isMetBy: (one) => isOwn(one, 'truncated') });

@@ -159,7 +159,7 @@ test('live play stops at the first election, and only slows down at the second',
   const { awaited } = story;
   expect([player.playing, awaited?.name]).toEqual([false, 'Broker 2 is elected']);
   expect(session.restsAt).toBe(awaited?.frame);
-  expect(caption.text).toMatch(/^Broker 2 is elected leader.*because broker 1 has crashed/);
+  expect(caption.text).toMatch(/^Broker 2 is elected leader.*Broker 1 is down/);
   expect(commands.continues).toBe(true);
 
   story.replay();
@@ -271,7 +271,9 @@ test('in a long wait without events, the caption says what is in the way', async
   await pass(1_000);
   commands.perform({ type: 'crash', node: 1 });
   await pass(25_000);
-  expect(caption.text).toBe('Broker 2 leads, and broker 1 is out of the ISR. Broker 1 is down.');
+  expect(caption.text).toBe(
+    'Broker 2 is the leader, and broker 1 is out of the ISR. Broker 1 is down.',
+  );
 });
 
 test('a busy cluster does not hurry through an ISR shrink', async () => {

@@ -141,7 +141,9 @@ test.each([2, 5] as const)(
         expect(at - (seen[before]?.at ?? 0)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
     });
     const position = seen.findIndex(({ text }) => text.startsWith('Broker 3 crashes.'));
-    expect(seen[position - 1]?.text).toBe('Broker 1 leads, and every replica is in the ISR.');
+    expect(seen[position - 1]?.text).toBe(
+      'Broker 1 is the leader, and every replica is in the ISR.',
+    );
     const later = seen.slice(position + 1).map(({ text }) => text);
     expect(later).toContainEqual(expect.stringMatching(/^The high watermark stalls/));
   },
@@ -160,7 +162,9 @@ test('after a command’s replay, the caption has told the election, and then sa
   commands.perform({ type: 'advanceClock', ms: 12_000 });
   const seen = await watch(context, during(10_000));
   expect(seen.at(-2)?.text).toMatch(/^Broker 2 is elected leader/);
-  expect(caption.text).toBe('Broker 2 leads, and broker 1 is out of the ISR. Broker 1 is down.');
+  expect(caption.text).toBe(
+    'Broker 2 is the leader, and broker 1 is out of the ISR. Broker 1 is down.',
+  );
   context.player.jump(-1);
   await pass(PAINT_MS);
   expect(caption.text).toMatch(/^Broker 2 is elected leader/);

@@ -12,6 +12,7 @@ import {
 } from '#core/view';
 import { compare, condition } from '#core/why';
 import { checkOf, decided } from './checks';
+import { countedFollowers } from '../story/key-events';
 import type { Decider, Decision, Term } from './rule';
 
 /** How the high watermark is computed, or why no leader computes it. In MiniKafka, a follower's three conditions. */
@@ -50,23 +51,15 @@ export function lowest(decider: Decider, positions: readonly Term[], offset: num
   return { decider, positions: sorted, checks: [], settings: [], verdict: { kind, offset } };
 }
 
-function highWatermarkOf(
-  view: ClusterView,
-  { brokerId, log, highWatermark: offset }: BrokerView,
-  own: BrokerInternals,
-): Decision {
+function highWatermarkOf(view: ClusterView, leader: BrokerView, own: BrokerInternals): Decision {
+  const { brokerId, log, highWatermark: offset } = leader;
   const minIsr = leaderMinIsrOf(own);
   if (own.strictMinIsr === true && own.isr.length < minIsr) {
     const enough = compare('ISR size', own.isr.length, '>=', 'min.insync.replicas', minIsr);
     return decided(brokerId, [checkOf(enough)], { kind: 'stays', offset });
   }
   const limitMs = view.settings.replicaLagTimeMaxMs;
-  const awaited = own.followers.filter(
-    ({ brokerId: id, logEndOffset, lastCaughtUpMs }) =>
-      own.maximalIsr.includes(id) ||
-      (own.isrCandidates.includes(id) &&
-        (logEndOffset === log.endOffset || view.nowMs - lastCaughtUpMs <= limitMs)),
-  );
+  const awaited = countedFollowers(view, leader, own);
   const holders = awaited.filter(({ logEndOffset }) => (logEndOffset ?? -1) <= offset);
   const lag = lagsOf(view).find(
     (each) => each.elapsedMs <= limitMs && holders.some((one) => one.brokerId === each.brokerId),

@@ -52,6 +52,12 @@ export function sessionHindrance(view: ClusterView, id: BrokerId): Hindrance | n
   );
 }
 
+/** What keeps an operator's or a client's request from being handled. */
+export function requestHindrance(view: ClusterView, to: EndPoint): Hindrance | null {
+  const own = typeof to === 'number' ? processHindrance(view, to) : controllerHindrance(view);
+  return own ?? blockedLink(view, 'client', to);
+}
+
 export function fetchHindrance(
   view: ClusterView,
   follower: BrokerId,

@@ -5,7 +5,14 @@ import type { BrokerId, EndPoint, Ms } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import { isReplicaOffline } from '#core/log-dir-view';
 import { slice } from '#core/vector';
-import { brokerOf, establishedLeader, linkOf, type ClusterView } from '#core/view';
+import {
+  brokerOf,
+  establishedLeader,
+  linkOf,
+  type BrokerInternals,
+  type BrokerView,
+  type ClusterView,
+} from '#core/view';
 import { IMPORTANCE, type Importance } from '../importance';
 import type { KeyEvent, PartitionMemory, Rejection } from './step';
 
@@ -192,6 +199,7 @@ export function findChanges(found: Found[], change: PartitionChange, hasCommitte
     const [harm] = losses;
     const count = losses.reduce((sum, { values }) => sum + values.length, 0);
     if (harm !== undefined) found.push({ kind: 'loss', key: '', harm, count });
+    if (pauseEndedBy(change) >= LONG_WAIT_MS) found.push({ kind: 'result', key: RESUMED });
   }
 
   if (event.type === 'HighWatermarkAdvanced' && is.highWatermark > was.highWatermark) {
@@ -205,6 +213,15 @@ export function findChanges(found: Found[], change: PartitionChange, hasCommitte
       found.push({ kind: 'stepDown', key: String(event.broker) });
   } else if (found.length === 0 && hasLastingDeposedLeader(change))
     found.push({ kind: 'twoLeaders', key: String(is.leaderEpoch) });
+}
+
+/** The key of the result that ends a long pause in a simulated producer's writes. */
+export const RESUMED = 'resumed';
+
+/** The length of the pause in writes that a simulated producer's acknowledgement ends; 0 for any other event. */
+export function pauseEndedBy({ event, before, after }: Omit<PartitionChange, 'memory'>): Ms {
+  const sinceMs = before.view.clients?.scoreboard.outageSinceMs ?? null;
+  return event.type === 'RecordAcknowledged' && sinceMs !== null ? after.view.nowMs - sinceMs : 0;
 }
 
 /** Counts the brokers that have left or joined an ISR. */
@@ -283,15 +300,31 @@ export function hasStalled(
   );
 }
 
+/** The followers whose positions limit a leader's high watermark: its maximal ISR, and those that may join it while they keep up. */
+export function countedFollowers(
+  { nowMs, settings }: ClusterView,
+  { log }: BrokerView,
+  own: BrokerInternals,
+): BrokerInternals['followers'] {
+  return own.followers.filter(
+    ({ brokerId, logEndOffset, lastCaughtUpMs }) =>
+      own.maximalIsr.includes(brokerId) ||
+      (own.isrCandidates.includes(brokerId) &&
+        (logEndOffset === log.endOffset || nowMs - lastCaughtUpMs <= settings.replicaLagTimeMaxMs)),
+  );
+}
+
 /** The followers that the high watermark waits for. */
 export function holdersIn(view: ClusterView): readonly BrokerId[] {
-  const { leader, isr, highWatermark } = view.partition;
-  const own = brokerOf(view, leader)?.internals ?? null;
-  const endOf = (id: BrokerId): number =>
-    own === null
-      ? (brokerOf(view, id)?.log.endOffset ?? 0)
-      : (own.followers.find(({ brokerId }) => brokerId === id)?.logEndOffset ?? 0);
-  return (own?.maximalIsr ?? isr).filter((id) => id !== leader && endOf(id) <= highWatermark);
+  const { leader: id, isr, highWatermark } = view.partition;
+  const leader = brokerOf(view, id);
+  if (!leader?.internals)
+    return isr.filter(
+      (each) => each !== id && (brokerOf(view, each)?.log.endOffset ?? 0) <= highWatermark,
+    );
+  return countedFollowers(view, leader, leader.internals)
+    .filter(({ logEndOffset }) => (logEndOffset ?? 0) <= highWatermark)
+    .map(({ brokerId }) => brokerId);
 }
 
 function cannotFetch(view: ClusterView, follower: BrokerId, leader: BrokerId): boolean {

@@ -1,5 +1,6 @@
 import type { SimulationEvent } from '#core/event';
 import type { ClusterView } from '#core/view';
+import { requestHindrance } from './hindrances';
 import type { Found } from './key-events';
 
 /** The key that all acknowledged writes share, so that a burst of them makes one step. */
@@ -25,6 +26,9 @@ export function resultIn(event: SimulationEvent, given: ClusterView, frame: numb
       );
     case 'PositionChanged':
       return own(event.reason === 'seek');
+    // No event tells of a request that gets nowhere.
+    case 'MessageChanged':
+      return own(event.change === 'sent' && requestHindrance(given, event.to) !== null);
     case 'RunEnded':
       return own(!event.met);
     // Without a network, a command makes each fetch, and nothing else happens while a write waits.

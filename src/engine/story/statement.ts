@@ -26,8 +26,8 @@ type Values = readonly RecordValue[];
 
 /** What happens in a frame, or what had led to that. */
 export type Happening =
-  /** The frame's event, in the model's own words. */
-  | Is<'event', { event: SimulationEvent; before: ClusterView; after: ClusterView }>
+  /** The frame's event, in the model's own words. With `isBrief`, only their first sentence. */
+  | Is<'event', { event: SimulationEvent; before: ClusterView; after: ClusterView; isBrief?: true }>
   /** A key event has happened `count` times up to this frame, the first time `ms` ago. */
   | Is<'repeated', { what: 'attempts' | 'requests' | 'writes' | 'events'; count: number; ms: Ms }>
   /** The step has a key event of this kind in each of these other partitions. `same` is one like the step's main event. */
@@ -97,8 +97,8 @@ type RecordHappening =
   | Is<'truncated', { broker: BrokerId; values: Values; isByFault: boolean }>
   /** With `isByEpoch`, the leader's response named the offset. Otherwise the leader's log ended there. */
   | Is<'diverged', { leader: BrokerId; offset: Offset; isByEpoch: boolean }>
-  /** `count` records are lost in this frame, of which `value` is the first. */
-  | Is<'lost', { value: RecordValue; count: number; isAcknowledged: boolean }>
+  /** `count` records have been lost in the `ms` up to this frame, of which `value` is the first. */
+  | Is<'lost', { value: RecordValue; count: number; isAcknowledged: boolean; ms: Ms }>
   /** With acks=0, a record is lost that no broker ever appended. */
   | Is<'neverStored', { value: RecordValue }>
   | LeadsWithout
@@ -135,8 +135,10 @@ type RequestHappening =
   | Is<'wasNotLeading', { broker: BrokerId }>
   /** The producer keeps the record, and tells the application nothing. */
   | Is<'keptForRetry'>
-  /** The scoreboard's count of failed writes. */
-  | Is<'failedInAll', { count: number }>
+  /** The scoreboard's count of failed writes, `ms` after the failure that the step begins with. */
+  | Is<'failedInAll', { count: number; ms: Ms }>
+  /** A producer gets an acknowledgement after it has waited so long for any. */
+  | Is<'resumed', { ms: Ms }>
   | Is<'error', { error: string }>
   /** `sender` is null for a client. */
   | Is<'fenced', { receiver: EndPoint; request: FencedRequest; sender: BrokerId | null }>
@@ -190,9 +192,11 @@ type PartitionState =
   | Is<'belowMinIsr', { isr: Brokers; min: number }>
   /**
    * The leader has uncommitted records, and knows of no fetch by these followers beyond its high watermark. They are in its own
-   * ISR, or else it has proposed to add them.
+   * ISR, or else may join it: it has proposed them, or they were caught up within the lag limit.
    */
   | Is<'waitsFor', { brokers: Brokers; areInIsr: boolean }>
+  /** In MiniKafka, the oldest waiting request needs these brokers, which were in the ISR when it was appended. */
+  | Is<'requestWaitsFor', { brokers: Brokers }>
   | Is<'replicas', { brokers: Brokers }>
   | Is<'allInSync', { partitions: number }>
   /** These other partitions have the same kind of trouble as the one that was described. */

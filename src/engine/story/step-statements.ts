@@ -22,7 +22,7 @@ import { tellElection, tellStepDown, tellTwoLeaders } from './tell/leadership';
 import { tellDuplicate, tellLoss, tellTruncation } from './tell/records';
 import { tellFailure, tellFenced, tellRejection } from './tell/rejections';
 import { tellEvent, type Teller, type Telling } from './tell/telling';
-import { tellAdvance, tellStall, tellWait } from './tell/watermark';
+import { tellAdvance, tellResult, tellStall, tellWait } from './tell/watermark';
 
 const TELLERS: Readonly<Record<StepKind, Teller>> = {
   loss: tellLoss,
@@ -46,7 +46,7 @@ const TELLERS: Readonly<Record<StepKind, Teller>> = {
   reassignment: tellEvent,
   setting: tellSetting,
   commit: tellAdvance,
-  result: tellEvent,
+  result: tellResult,
 };
 
 /** Telling a loss replays frames, and a growing run asks for the same steps again and again. */
@@ -93,12 +93,17 @@ export function statementsOf(
   const others = keyEvents.filter((each) => each !== main);
   const isBeside = ({ partition }: KeyEvent) => (partition ?? main.partition) === main.partition;
   const beside = others.filter(isBeside);
-  const isrs = beside.flatMap(statesOf).filter(({ type }) => type === 'isr');
+  const isrs = beside
+    .flatMap(statesOf)
+    .filter(({ type }) => type === 'isr' || type === 'belowMinIsr');
   const all = [
     ...happenedIn(main),
     ...(STATES.includes(main.kind) ? statesOf(main) : []),
     ...repeatsOf(track, main),
-    ...beside.flatMap((each) => [...headlineOf(each), ...repeatsOf(track, each)]),
+    ...beside.flatMap((each) => [
+      ...headlineOf(each).map(brieferAfter(main)),
+      ...repeatsOf(track, each),
+    ]),
     ...statesOf(main),
     ...isrs,
     ...elsewhere(
@@ -106,8 +111,23 @@ export function statementsOf(
       others.filter((each) => !isBeside(each)),
       headlineOf,
     ),
+    // A summary of other partitions must not hide that one of them rejects writes.
+    ...others
+      .filter((each) => !isBeside(each))
+      .flatMap(statesOf)
+      .filter(({ type }) => type === 'belowMinIsr')
+      .slice(0, 1),
   ];
   return uniqBy(all, (one) => (one.type === 'event' ? one.event : JSON.stringify(one)));
+}
+
+/** After a commit, an acknowledgement need not repeat where the high watermark is. */
+function brieferAfter({ kind }: KeyEvent): (statement: Statement) => Statement {
+  const isCommit = kind === 'commit' || kind === 'advance';
+  return (one) =>
+    isCommit && one.type === 'event' && one.event.type === 'ProduceAcknowledged'
+      ? { ...one, isBrief: true }
+      : one;
 }
 
 function replicasIn({ partition, after }: KeyEvent, situations: readonly Situation[]) {

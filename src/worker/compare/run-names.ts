@@ -68,7 +68,7 @@ function partsOf([original, varied]: Pair<TrackHandle>, field: string, value: st
   });
   const changed = partOf(value, other || value, varied);
   if (other === '') return [null, changed];
-  if (more.length > 0) return [{ label: `${name}=${used.join('/')}`, tradeOff: null }, changed];
+  if (more.length > 0) return [{ label: t().mixed(name), tradeOff: null }, changed];
   const before = partOf(other, value, original);
   return [used.includes(value) ? { ...before, label: t().inPart(before.label) } : before, changed];
 }

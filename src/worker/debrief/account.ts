@@ -1,14 +1,16 @@
 /** All that a debrief says about an outcome after its headline. */
 import { isEqual } from 'es-toolkit';
+import { groupBy } from '#core/group-by';
 import { timeOf } from '#engine/frame-at-time';
 import type { TrackHandle } from '#engine/track-handle';
-import { roundedDuration } from '#i18n/words';
+import { paragraph, roundedDuration } from '#i18n/words';
 import t from '#texts/debrief-outcomes';
 import type { Account } from '../protocol';
 import { FAULTS_TRIED_MAX, type Verdict } from './causes';
 import { afterwardsOf, headlineIn } from './headline';
 import { causesToTell, lineInWords, linesOf } from './lines';
 import { mechanismOf } from './mechanism';
+import { isWait, joined } from './outcomes';
 import { recoveryText, type Recovery } from './recovery';
 import { wordsOf, type DebriefStatement } from './statement';
 
@@ -30,11 +32,20 @@ export function accountOf(
   const mechanism = mechanismOf(run, outcome);
   const lines = linesOf(run, verdict);
   const afterwards = afterwardsOf(run, outcome);
+  const others = groupBy(
+    alike.map((other) => other.outcome).sort((one, other) => one.fromMs - other.fromMs),
+    ({ kind, partition }) => `${kind} ${partition}`,
+  );
   const account = {
     mechanism: mechanism === undefined ? null : wordsOf(run, [mechanism]),
     outcomes: [
       ...afterwards.map((statement) => wordsOf(run, [statement])),
-      ...alike.map((other) => headlineIn(run, other.outcome)),
+      ...[...others.values()].map((some) => {
+        const other = joined(...some);
+        const needsReason = isWait(other) && !isWait(outcome) && outcome.kind !== 'failed';
+        const reason = needsReason ? mechanismOf(run, other) : undefined;
+        return paragraph([headlineIn(run, other), ...(reason ? [wordsOf(run, [reason])] : [])]);
+      }),
     ],
     lines: lines.map((line) => lineInWords(run, line)),
     notes: notesOf(run, verdict),

@@ -11,8 +11,8 @@
  */
 import type { Ms } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
-import { namesMessage } from '../vary/faults';
-import { faultsOf, startMsOf, type Fault } from '../vary/faults';
+import { faultsOf, namesMessage, startMsOf, type Fault } from '../vary/faults';
+import { endOfOutcome } from './headline';
 import { counterpartsIn, lengthOf, type Outcome } from './outcomes';
 import { asPart, isDecided, replayWithout, type Work } from './replays';
 
@@ -32,6 +32,8 @@ export interface Verdict {
 
 interface Search {
   readonly outcome: Outcome;
+  /** Whether a fault began by the frame in which the outcome ended. */
+  readonly isBefore: (fault: Fault) => boolean;
   /** The faults that are left out in every combination. `singles` are left out only one at a time. */
   readonly tried: readonly Fault[];
   readonly singles: readonly Fault[];
@@ -44,17 +46,18 @@ export function* findCauses(
   run: TrackHandle,
   outcomes: readonly Outcome[],
 ): Work<readonly Verdict[]> {
-  const faults = faultsOf(run);
+  const faults = faultsOf(run, { includesRepairs: true });
   const lastMessage = run.commands.findLastIndex(namesMessage);
   const variable = faults.filter(({ position }) => position > lastMessage);
   const searches = outcomes.map((outcome): Search => {
-    const likely = byLikelihood(variable, outcome);
+    const given = run.commandNumberOf(endOfOutcome(run, outcome));
+    const isBefore = ({ position }: Fault): boolean => position < given;
+    const likely = byLikelihood(variable, outcome, isBefore);
     return {
       outcome,
+      isBefore,
       tried: variable.filter((fault) => likely.slice(0, FAULTS_TRIED_MAX).includes(fault)),
-      singles: likely
-        .slice(FAULTS_TRIED_MAX, FAULTS_TRIED_MAX + SINGLES_MAX)
-        .filter((fault) => isBefore(fault, outcome)),
+      singles: likely.slice(FAULTS_TRIED_MAX, FAULTS_TRIED_MAX + SINGLES_MAX).filter(isBefore),
       lengths: new Map([[keyOf([]), lengthOf(counterpartsIn(run, outcome))]]),
     };
   });
@@ -64,8 +67,8 @@ export function* findCauses(
   yield* asPart(once, 0, 0.5);
   yield* asPart(replayEach(run, searches, combinationsOf), 0.5, 1);
   return searches.map((search) => {
-    const { outcome, tried } = search;
-    const earlier = faults.filter((fault) => isBefore(fault, outcome));
+    const { outcome, tried, isBefore } = search;
+    const earlier = faults.filter(isBefore);
     const causes = earlier.filter((fault) => isProven(search, fault));
     const combined = earlier.filter((fault) => tried.includes(fault));
     return {
@@ -92,15 +95,14 @@ function keyOf(faults: readonly Fault[]): string {
     .join();
 }
 
-/** Whether a fault began by the end of an outcome. Without a network, an outcome can come in the same millisecond as its cause. */
-function isBefore(fault: Fault, { toMs }: Outcome): boolean {
-  return fault.fromMs <= toMs;
-}
-
-function byLikelihood(faults: readonly Fault[], outcome: Outcome): readonly Fault[] {
-  if (!faults.some((fault) => isBefore(fault, outcome))) return [];
+function byLikelihood(
+  faults: readonly Fault[],
+  outcome: Outcome,
+  isBefore: Search['isBefore'],
+): readonly Fault[] {
+  if (!faults.some(isBefore)) return [];
   const distance = (fault: Fault): Ms =>
-    isBefore(fault, outcome) ? Math.max(0, outcome.fromMs - fault.toMs) : Number.MAX_SAFE_INTEGER;
+    isBefore(fault) ? Math.max(0, outcome.fromMs - fault.toMs) : Number.MAX_SAFE_INTEGER;
   const offset = ({ fromMs }: Fault): Ms => Math.abs(fromMs - outcome.fromMs);
   return faults.toSorted(
     (one, other) => distance(one) - distance(other) || offset(one) - offset(other),
@@ -144,7 +146,7 @@ function combinationsOf(search: Search): readonly (readonly Fault[])[] {
 
 /** Whether the search can stop, because every tried fault is a proven cause. */
 function isComplete(search: Search): boolean {
-  return search.tried.every((fault) => !isBefore(fault, search.outcome) || isProven(search, fault));
+  return search.tried.every((fault) => !search.isBefore(fault) || isProven(search, fault));
 }
 
 /** The outcome's length without the faults in `left`; null if the outcome then does not happen, and undefined before that replay. */

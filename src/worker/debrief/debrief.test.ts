@@ -131,7 +131,7 @@ describe('overlapping faults', () => {
     ]);
     expect(read(track, PAUSE)).toMatchObject({
       causes: [],
-      notes: ['This also happens without any of the run’s faults.'],
+      notes: ['A replay without the run’s crashes and other injected faults has the same harm.'],
     });
   });
 });
@@ -224,6 +224,17 @@ describe('a loss', () => {
       [expect.stringContaining('broker 3')],
     ]);
     expect((await remedy())?.label).toBe('acks=all');
+  });
+
+  test('in MiniKafka is not put down to a later promotion in the same ms', async () => {
+    const track = await openTrack('minikafka', newSandbox('minikafka').config);
+    track.perform({ type: 'produce', acks: '1', values: ['x'] });
+    for (const broker of [3, 2])
+      track.perform(MINIKAFKA_FAULTS.promotion(track.end.view, broker).command);
+    const { causes, mechanism, lines } = read(track, LOSS);
+    expect(causes).toEqual([expect.stringContaining('broker 3')]);
+    expect(mechanism).toContain('Broker 3 took over without “x”');
+    expect(lines.join()).not.toMatch(/broker 2/i);
   });
 });
 
@@ -435,7 +446,7 @@ test('acks=1 is no remedy for a pause, because the consumer is stuck instead', a
     kind: 'stuck',
   });
   expect(causes).toEqual(['Broker 2 crashes.', 'Broker 3 crashes.']);
-  expect(mechanism).toContain('got nothing while the ISR {1} was smaller than min.insync');
+  expect(mechanism).toContain('was held up while the ISR {1} was smaller than min.insync');
 });
 
 test('a recovery that loses records says how many', async () => {

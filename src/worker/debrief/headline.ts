@@ -1,5 +1,6 @@
 /** The headline, frame and record of an outcome, which a debrief can show before any replay. */
-import { isOfRecords, type RecordHarm } from '#core/harms';
+import { inRange } from 'es-toolkit';
+import { isOfRecords, type Harm, type RecordHarm } from '#core/harms';
 import type { FrameIndex } from '#core/ids';
 import { firstIndex } from '#core/first-index';
 import { requestOf } from '#core/produce-requests';
@@ -12,7 +13,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import targets from '#texts/targets';
 import type { Debrief } from '../protocol';
 import { faultsOf } from '../vary/faults';
-import { outcomesIn, overlap, recordsOf, type Outcome } from './outcomes';
+import { INTERRUPTION_MS, isWait, outcomesIn, overlap, recordsOf, type Outcome } from './outcomes';
 import { wordsOf, type DebriefStatement } from './statement';
 
 export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {
@@ -30,7 +31,9 @@ export function statementOfOutcome(run: TrackHandle, outcome: Outcome): DebriefS
   const place = { frame: run.frameCount - 1, partition };
   if (kind === 'paused' || kind === 'stuck') {
     const waits = united(harms);
-    const isPartial = kind === 'paused' && hasAcknowledgement(run.inPartition(partition), waits);
+    const isPartial =
+      kind === 'paused' &&
+      (isInterrupted(harms) || hasAcknowledgement(run.inPartition(partition), waits));
     return { type: 'waited', kind, ms, times: waits.length, isOpen, isPartial, ...place };
   }
   const records = recordsOf(outcome);
@@ -49,6 +52,17 @@ function united(spans: readonly Span[]): readonly Span[] {
     else all.splice(-1, 1, { fromMs: last.fromMs, toMs: Math.max(last.toMs, toMs) });
   }
   return all;
+}
+
+/** Whether a wait went on at once after another write had been acknowledged promptly. */
+function isInterrupted(harms: readonly Harm[]): boolean {
+  return harms.some(
+    (harm, at) =>
+      at > 0 &&
+      !isOfRecords(harm) &&
+      !harm.isRelapse &&
+      inRange(harm.fromMs - (harms[at - 1]?.toMs ?? 0), 0, INTERRUPTION_MS + 1),
+  );
 }
 
 /** Whether a write was acknowledged in the middle of one of these waits. Simulated producers and hand-made requests wait separately. */
@@ -99,8 +113,8 @@ export function afterwardsOf(run: TrackHandle, outcome: Outcome): readonly Debri
   return [{ type: 'storedAnyway', count, committed, ...place }];
 }
 
-/** The frame in which a harm to records became evident. Several frames can have its time, as all do in MiniKafka. */
-export function frameOfHarm(track: TrackHandle, harm: RecordHarm): FrameIndex {
+/** The frame in which a harm to records became evident, or a wait ended. Several frames can have its time, as all do in MiniKafka. */
+export function frameOfHarm(track: TrackHandle, harm: Harm): FrameIndex {
   const index = slice(track.end.history.harms.ended).indexOf(harm);
   const frames = framesIn(track, { fromMs: harm.toMs, toMs: harm.toMs });
   const hasHarm = (at: number): boolean =>
@@ -108,16 +122,21 @@ export function frameOfHarm(track: TrackHandle, harm: RecordHarm): FrameIndex {
   return frames[firstIndex(0, frames.length, hasHarm)] ?? frameAt(track, harm.toMs);
 }
 
+/** The frame in which an outcome's last harm ended, or the run's last frame if the outcome goes on. */
+export function endOfOutcome(run: TrackHandle, { harms, isOpen, partition }: Outcome): FrameIndex {
+  const track = run.inPartition(partition);
+  const own = new Set(harms);
+  const last = slice(track.end.history.harms.ended).findLast((harm) => own.has(harm));
+  return isOpen || last === undefined ? run.frameCount - 1 : frameOfHarm(track, last);
+}
+
 /**
  * The frame that shows an outcome. For harm to records, it is the frame of the last harm. For a wait, it is the last frame
  * before the wait ended or a fault was repaired.
  */
 export function frameOfOutcome(run: TrackHandle, outcome: Outcome): FrameIndex {
-  const { fromMs, toMs, isOpen, harms, partition } = outcome;
-  const { ended } = run.inPartition(partition).end.history.harms;
-  const own = new Set(harms);
-  const last = slice(ended).findLast((harm) => own.has(harm));
-  if (last !== undefined && isOfRecords(last)) return frameOfHarm(run.inPartition(partition), last);
+  const { fromMs, toMs, isOpen } = outcome;
+  if (!isWait(outcome)) return endOfOutcome(run, outcome);
   const upTo = frameAt(run, toMs);
   if (isOpen) return upTo;
   const repairs = faultsOf(run)

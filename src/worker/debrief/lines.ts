@@ -10,7 +10,7 @@ import { firstSentence } from '#i18n/words';
 import type { DebriefLine } from '../protocol';
 import type { Fault } from '../vary/faults';
 import type { Verdict } from './causes';
-import { frameOfOutcome } from './headline';
+import { endOfOutcome } from './headline';
 import type { OutcomeKind } from './outcomes';
 import { wordsOf, type DebriefStatement } from './statement';
 
@@ -66,8 +66,7 @@ export function linesOf(run: TrackHandle, verdict: Verdict): readonly Line[] {
   const track = run.inPartition(outcome.partition);
   const starts = causes.map(({ position }) => run.lastFrameOf(position));
   const after = Math.min(frameAt(run, outcome.fromMs - 1), ...starts);
-  const isWait = outcome.kind === 'paused' || outcome.kind === 'stuck';
-  const upTo = isWait ? frameAt(run, outcome.toMs) : frameOfOutcome(run, outcome);
+  const upTo = endOfOutcome(run, outcome);
   const repairs = causes
     .flatMap(({ repairedBy, isRequest }) =>
       repairedBy.slice(-1).map(({ position }) => commandLine(run, { position, isRequest }, false)),
@@ -116,7 +115,8 @@ function stepLines(
   const isListed = ({ kind, frame, rejection, event }: KeyEvent): boolean =>
     frame > after &&
     frame <= upTo &&
-    (rejection?.request ?? 'produce') === 'produce' &&
+    ['produce', 'heartbeats'].includes(rejection?.request ?? 'produce') &&
+    (kind !== 'failure' || 'client' in event || event.type === 'ProduceAbandoned') &&
     (kinds.includes(kind) || 'isHalt' in event);
   const headlines = stepsIn(track.story, after, upTo).flatMap((step) => {
     const keyEvents = keyEventsIn(step, track.partition).filter(isListed);

@@ -22,7 +22,9 @@ const SAMPLES_MAX = 24;
 export function mechanismOf(run: TrackHandle, outcome: Outcome): DebriefStatement | undefined {
   const { kind, partition, harms } = outcome;
   const track = run.inPartition(partition);
-  const harm = harms.find(isOfRecords);
+  // The loss of an acknowledged record is worse than that of one which was only sent.
+  const ofRecords = harms.filter(isOfRecords);
+  const harm = ofRecords.find(({ isAcknowledged }) => isAcknowledged) ?? ofRecords[0];
   if (harm === undefined) return blockerOf(track, kind === 'stuck' ? 'stuck' : 'paused', harms);
   const frame = frameOfHarm(track, harm);
   if (kind === 'lost') return stated(mechanismOfLoss(track, harm, frame), { frame, partition })[0];
@@ -74,6 +76,7 @@ function blockerOf(
     return [fromMs, ...turns].map((ms, at) => ({ fromMs: ms, ms: (turns[at] ?? toMs) - ms }));
   });
   const samples = intervals
+    .filter(({ ms }) => ms > 0 || spans.every(({ fromMs, toMs }) => fromMs === toMs))
     .sort((one, other) => other.ms - one.ms)
     .slice(0, SAMPLES_MAX)
     .flatMap(({ fromMs, ms }) => {

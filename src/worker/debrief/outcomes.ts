@@ -9,6 +9,9 @@ import type { TrackHandle } from '#engine/track-handle';
 /** Harm of one kind that recurs within this time is one outcome, unless writes were healthy in between. */
 export const RECURS_WITHIN_MS = 10_000;
 
+/** With several producers, the acknowledgements of the others interrupt one producer's wait for a few ms. */
+export const INTERRUPTION_MS = 100;
+
 export type OutcomeKind = Harm['kind'];
 
 export interface Outcome {
@@ -73,7 +76,27 @@ export function outcomesOf(track: TrackHandle, sinceMs?: Ms): readonly Outcome[]
 
 function continues(harm: Harm, afterMs: Ms): boolean {
   const gapMs = harm.fromMs - afterMs;
-  return gapMs <= 0 || (gapMs <= RECURS_WITHIN_MS && (isOfRecords(harm) || harm.isRelapse));
+  return (
+    gapMs <= INTERRUPTION_MS || (gapMs <= RECURS_WITHIN_MS && (isOfRecords(harm) || harm.isRelapse))
+  );
+}
+
+export function isWait({ kind }: Outcome): boolean {
+  return kind === 'paused' || kind === 'stuck';
+}
+
+/** Several outcomes of one kind and partition as one, for a headline. */
+export function joined(first: Outcome, ...others: readonly Outcome[]): Outcome {
+  return others.reduce(
+    (all, { toMs, ms, isOpen, harms }) => ({
+      ...all,
+      toMs,
+      isOpen,
+      ms: all.ms + ms,
+      harms: [...all.harms, ...harms],
+    }),
+    first,
+  );
 }
 
 /** The records that some harms concern; none for a wait. */

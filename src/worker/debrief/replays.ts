@@ -101,6 +101,7 @@ export function* replayWithout(
   const { commands, shared } = vary(
     run,
     faults.map(({ position }) => ({ kind: 'remove', position })),
+    { includesRepairs: true },
   );
   const replay = run.scratchFrom(shared ?? 0);
   yield* play(replay, commands.slice(shared ?? 0), (ms) => isEnough(replay, ms));

@@ -45,6 +45,9 @@ export function momentsOf(
     seen.set(step.main.kind, repeats + 1);
     if (step === steps.at(-1) || needed.some((frame) => has(step, frame)))
       return { step, rank: -2 };
+    // A lost fetch only adds a detail to its fault.
+    if (step.main.event.type === 'FetchFailed' && step.main.kind === 'failure')
+      return { step, rank: repeats + 1 };
     return { step, rank: step === lastElection ? -1 : step.isCommanded ? 0 : repeats };
   });
   const chosen = ranked

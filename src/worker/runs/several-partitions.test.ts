@@ -192,7 +192,7 @@ describe('a run with several partitions', () => {
     track.perform({ type: 'electLeader', election: 'preferred' });
     for (const command of [produce(0, 'a'), wait(1_000)]) track.perform(command);
     expect(captionOfStretch(track, { from, to: track.frameCount }).text).toMatch(
-      /^orders-1: The controller could not elect the preferred leader.* orders-2\.$/,
+      /^orders-1: The controller could not elect the preferred leader.* The same happens in orders-2\./,
     );
   });
 

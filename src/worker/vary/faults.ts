@@ -31,9 +31,10 @@ export function wasApplied({ rows, commandStarts }: TrackHandle, position: numbe
 
 /**
  * The faults of a run, in order. One command can repair several faults and be a fault itself, as a crash ends a pause. A
- * command that is exactly what a repair needs next, such as the shutdown after a disk was replaced, is no fault.
+ * command that is exactly what a repair needs next, such as the shutdown after a disk was replaced, is no fault. With
+ * `includesRepairs` it is one, because that shutdown can do harm by itself.
  */
-export function faultsOf(track: TrackHandle): readonly Fault[] {
+export function faultsOf(track: TrackHandle, { includesRepairs = false } = {}): readonly Fault[] {
   const { faults: rules } = modelOf(track.modelId);
   const { commands, config } = track;
   const over: Fault[] = [];
@@ -53,7 +54,7 @@ export function faultsOf(track: TrackHandle): readonly Fault[] {
       const missing = rest[0]?.type === 'advanceClock' ? rest.slice(1) : rest;
       faults.push({ ...fault, missing, repairedBy: [...fault.repairedBy, { position, next }] });
     }
-    const kind = isRepair ? null : rules.faultOf(command, config);
+    const kind = isRepair && !includesRepairs ? null : rules.faultOf(command, config);
     if (kind !== null) {
       const span = { fromMs: nowMs, toMs: Infinity };
       faults.push({ ...kind, ...span, position, repairedBy: [], missing: kind.repair });

@@ -1,4 +1,5 @@
 /** Answers “What if this run were different?” with another run. Comparisons, remedies and debriefs all ask here. */
+import { isEqual } from 'es-toolkit';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
 import type { Ms } from '#core/ids';
@@ -52,10 +53,10 @@ export class CannotVary extends InputError {
 export function vary(
   track: TrackHandle,
   variations: readonly Variation[],
-  { checksMessages = false } = {},
+  { checksMessages = false, includesRepairs = false } = {},
 ): VariedRun {
   const schedule = scheduleOf(track);
-  const faults = faultsOf(track);
+  const faults = faultsOf(track, { includesRepairs });
   const { kept, added } = rescheduled(track, { schedule, faults }, variations);
   const timed = merged(kept, added, startMsOf(track, schedule.length));
   const changes = Object.fromEntries(
@@ -142,6 +143,8 @@ function rescheduled(
   for (const { position, next } of staying.flatMap(({ repairedBy }) => repairedBy)) {
     const entry = schedule[position];
     if (entry === undefined || entries.has(position)) continue;
+    // Leaving out a fault that is exactly a part of this repair leaves the repair unfinished.
+    if (isFault(faults, position) && isEqual(entry.command, next)) continue;
     if (isFault(faults, position) || moved.includes(position))
       added.push({ ...entry, command: next });
     else entries.set(position, entry);

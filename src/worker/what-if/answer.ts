@@ -1,6 +1,7 @@
 /** What the last two slides of a what-if say: the comparison, and then why the runs differ. */
 import type { FrameIndex } from '#core/ids';
 import type { Pair } from '#engine/comparison/axis';
+import { timeOf } from '#engine/frame-at-time';
 import { clusterStateAt } from '#engine/story/cluster-state';
 import type { TrackHandle } from '#engine/track-handle';
 import t from '#texts/what-if';
@@ -10,7 +11,7 @@ import { verdictOf } from '../compare/verdict';
 import { choose } from '../debrief/choose';
 import { headlineIn } from '../debrief/headline';
 import { mechanismOf } from '../debrief/mechanism';
-import type { Outcome } from '../debrief/outcomes';
+import { isWait, outcomesOf, type Outcome } from '../debrief/outcomes';
 import { wordsOf } from '../debrief/statement';
 
 /** A what-if's run, compared with the run that lacks its fault or its setting. The what-if is the second side. */
@@ -47,13 +48,16 @@ export function answerOf(answered: Answered): WhatIfAnswer {
   const [first, ...rest] = worst ? [lead, ...caveats] : [own, ...caveats, lead];
   const { tradeOff } = names[worst?.worse ?? 1];
   const reasons = whatLedTo(track, outcome);
+  const ofRecords = outcomesOf(track, timeOf(track, start))
+    .filter((one) => !isWait(one))
+    .map((one) => headlineIn(track, one));
   const told = [first, ...rest, ...price, ...others] as const;
   return {
     outcome: hidesComparison ? [own, ...caveats] : told,
     reasons: [hidesComparison ? names[1].tradeOff : tradeOff, ...reasons].flatMap(
       (one) => one ?? [],
     ),
-    notes: [...new Set([...told, own, tradeOff ?? [], reasons].flat())],
+    notes: [...new Set([...told, own, ...ofRecords, tradeOff ?? [], reasons].flat())],
   };
 }
 

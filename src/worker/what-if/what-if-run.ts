@@ -143,7 +143,7 @@ function isQuorumAway(view: ClusterView): boolean {
 function firstOfEach(): (step: StoryStep) => boolean {
   const seen = new Set<string>();
   return ({ main: { kind, key, rejection } }) =>
-    !['commit', 'advance', 'setting', 'failure', 'stepDown'].includes(kind) &&
+    !['commit', 'advance', 'setting', 'failure', 'stepDown', 'result'].includes(kind) &&
     seen.size < seen.add(`${kind} ${rejection === undefined ? key : ''}`).size;
 }
 

@@ -192,13 +192,13 @@ test.each(['crash', 'pause', 'isolation'] as const)(
 test('a wait that lasts is explained by the state at the end', async () => {
   const { open } = await lessonOpenAt('follower-leaves-the-isr', 'lagging');
   const { causes } = await open({ fault: 'crash', target: 2 });
-  expect(causes.join()).toContain('the ISR has 1 member and min.insync.replicas is 2');
+  expect(causes.join()).toContain('The ISR {1} is smaller than min.insync.replicas=2');
 });
 
 test('a write whose outcome is unknown is not called failed', async () => {
   const { open } = await lessonOpenAt('deposed-leader-is-fenced', 'partition');
   const notes = (await open({ fault: 'crash', target: 1 })).notes.join();
-  expect(notes).toContain('without an acknowledgement');
+  expect(notes).toContain('The producer never learned whether');
   expect(notes).not.toMatch(/failed/i);
 });
 

@@ -1,14 +1,15 @@
 /** Truncations, losses and duplicates. */
-import type { RecordHarm } from '#core/harms';
+import { isOfRecords, type RecordHarm } from '#core/harms';
 import type { BrokerId, FrameIndex } from '#core/ids';
 import type { Batch } from '#core/log';
 import { scoreboardOf } from '#core/scoreboard-of';
 import { slice } from '#core/vector';
 import { brokerOf } from '#core/view';
+import { timeOf } from '../../frame-at-time';
 import type { TrackHandle } from '../../track-handle';
 import { present } from '../blockers';
 import { ACKNOWLEDGEMENTS, framesOfRecord, holdersOf } from '../record-frames';
-import type { Happening, LeadsWithout } from '../statement';
+import { stated, type Happening, type LeadsWithout } from '../statement';
 import { stepsIn } from '../step';
 import { ownEvent, tellEvent, type Teller } from './telling';
 
@@ -38,14 +39,20 @@ export const tellLoss: Teller = (track, keyEvent) => {
   const { values } = harm;
   const { frame: last = frame } = keyEvent.last ?? {};
   const { ended } = track.frame(last).after.history.harms;
-  const isAcknowledged = slice(ended, keyEvent.before.history.harms.ended.size).every(
-    (each) => each.kind !== 'lost' || each.isAcknowledged,
-  );
-  const partition = keyEvent.partition;
+  const losses = slice(ended, keyEvent.before.history.harms.ended.size)
+    .filter(isOfRecords)
+    .filter(({ kind }) => kind === 'lost');
+  const isAcknowledged = losses.every((each) => each.isAcknowledged);
+  // The loss of an acknowledged record is worse than that of one which was only sent.
+  const worst = losses.find((each) => each.isAcknowledged) ?? harm;
+  const ms = timeOf(track, last) - timeOf(track, frame);
+  const place = { frame: last, partition: keyEvent.partition };
   return {
     happened: [
-      { type: 'lost', value: values[0] ?? null, count, isAcknowledged, frame: last, partition },
-      ...mechanismOfLoss(track, harm, frame),
+      { type: 'lost', value: values[0] ?? null, count, isAcknowledged, ms, ...place },
+      ...(worst === harm
+        ? mechanismOfLoss(track, harm, frame)
+        : stated(mechanismOfLoss(track, worst, last), place)),
     ],
   };
 };

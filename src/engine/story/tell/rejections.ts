@@ -5,6 +5,7 @@ import { requestOf } from '#core/produce-requests';
 import { scoreboardOf } from '#core/scoreboard-of';
 import { slice } from '#core/vector';
 import { brokerOf, effectiveMinIsrOf, leaderMinIsrOf, type ClusterView } from '#core/view';
+import { timeOf } from '../../frame-at-time';
 import { deposedIn, present, writeBlockers } from '../blockers';
 import type { Happening, State } from '../statement';
 import type { KeyEvent } from '../step';
@@ -147,14 +148,15 @@ function epochsOf({ event, after }: KeyEvent): readonly (number | undefined)[] {
   return old < current ? [old, current] : [];
 }
 
-export const tellFailure: Teller = (_, keyEvent) => {
+export const tellFailure: Teller = (track, keyEvent) => {
   const { event, after, last, count, partition } = keyEvent;
   if (event.type !== 'RecordFailed') return { happened: [ownEvent(keyEvent)] };
   // Nothing else has failed between the repeats, or the step would have ended there.
   const failed = scoreboardOf(after.view, after.history.produceRequests).failed + count - 1;
   const { frame } = last ?? keyEvent;
+  const ms = timeOf(track, frame) - after.view.nowMs;
   const inAll: readonly Told[] =
-    failed > 1 ? [{ type: 'failedInAll', count: failed, frame, partition }] : [];
+    failed > 1 ? [{ type: 'failedInAll', count: failed, ms, frame, partition }] : [];
   const isTimeout = event.reason !== 'error';
   return {
     happened: [ownEvent(keyEvent), ...inAll],

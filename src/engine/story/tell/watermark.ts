@@ -1,9 +1,11 @@
-/** Commits, stalls and long waits. */
+/** Commits, stalls, long waits and results. */
 import { openWaits } from '#core/harms';
 import type { BrokerId, Offset } from '#core/ids';
 import { emptyLog, firstDifference, recordsBetween } from '#core/log';
 import { brokerOf, type ClusterView } from '#core/view';
 import { commitBlockers, present, readBlockers, writeBlockers } from '../blockers';
+import { requestHindrance } from '../hindrances';
+import { pauseEndedBy, RESUMED } from '../key-events';
 import { ownEvent, type Teller } from './telling';
 
 function leadersValues(view: ClusterView, from: Offset, to: Offset) {
@@ -40,6 +42,17 @@ export const tellAdvance: Teller = (_, keyEvent) => {
         : { type: 'advanced', highWatermark },
       { type: 'replicated', isr, values },
     ],
+  };
+};
+
+/** The result of a command, or the end of a long pause in writes. */
+export const tellResult: Teller = (_, keyEvent) => {
+  const { key, event } = keyEvent;
+  if (key === RESUMED) return { happened: [{ type: 'resumed', ms: pauseEndedBy(keyEvent) }] };
+  return {
+    happened: [ownEvent(keyEvent)],
+    statesIn: ({ view }) =>
+      present(event.type === 'MessageChanged' && requestHindrance(view, event.to)),
   };
 };
 

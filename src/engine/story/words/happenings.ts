@@ -17,6 +17,8 @@ import type { TrackHandle } from '../../track-handle';
 import type { Happening, LeadsWithout } from '../statement';
 
 const NAMED_MAX = 3;
+/** A shorter span of time is not named. */
+const NOTICEABLE_MS = 100;
 
 /** Names a few records by their values, and a larger number of records only by their count. */
 function recordsNamed(values: readonly RecordValue[]): string {
@@ -37,16 +39,16 @@ export function sentenceOf(track: TrackHandle, fact: Happening): string {
   const who = 'brokers' in fact ? brokersNamed(fact.brokers) : '';
   const records = 'values' in fact ? recordsNamed(fact.values) : '';
   const record = 'value' in fact ? quoted([fact.value]) : '';
+  const time = 'ms' in fact && fact.ms >= NOTICEABLE_MS ? roundedDuration(fact.ms) : null;
   switch (fact.type) {
     case 'event': {
       const unnamed = { ...fact.event };
       delete unnamed.partition;
-      return withShortHeadline(
-        track.inPartition(null).sentenceOf(unnamed, fact.before, fact.after),
-      );
+      const text = track.inPartition(null).sentenceOf(unnamed, fact.before, fact.after);
+      return fact.isBrief ? firstSentence(text) : withShortHeadline(text);
     }
     case 'repeated':
-      return t().repeated(fact.what, fact.count, fact.ms === 0 ? null : roundedDuration(fact.ms));
+      return t().repeated(fact.what, fact.count, time);
     case 'elsewhere': {
       const names = fact.partitions.map((partition) => track.partitionNames[partition] ?? '');
       return t()[`${fact.kind}In`](namedPartitions(names));
@@ -90,11 +92,18 @@ export function sentenceOf(track: TrackHandle, fact: Happening): string {
     case 'diverged':
       return (fact.isByEpoch ? t().diverged : t().wasLonger)(fact.offset, fact.leader);
     case 'lost':
-      return (fact.isAcknowledged ? t().lost : t().sentAndLost)(record, fact.count);
+      return (fact.isAcknowledged ? t().lost : t().sentAndLost)(record, fact.count, time);
     case 'neverStored':
       return t().neverStored(record);
-    case 'leadsWithout':
-      return t().leadsWithout(fact.leader, fact.how, record, writtenClause(fact));
+    case 'leadsWithout': {
+      const isLater = fact.wasDeposed && (fact.how === 'clean' || fact.how === 'unclean');
+      return t().leadsWithout(
+        fact.leader,
+        isLater ? 'later' : fact.how,
+        record,
+        writtenClause(fact),
+      );
+    }
     case 'unrecognized':
       return (fact.isIdempotent ? t().sequenceUnknown : t().notIdempotent)(record);
     case 'writeFailed':
@@ -107,7 +116,9 @@ export function sentenceOf(track: TrackHandle, fact: Happening): string {
     case 'wasNotLeading':
       return t().wasNotLeading(fact.broker);
     case 'failedInAll':
-      return t().failedInAll(fact.count);
+      return t().failedInAll(fact.count, time);
+    case 'resumed':
+      return t().resumed(time ?? '');
     case 'error':
       return t().error(fact.error);
     case 'fenced':

@@ -53,6 +53,8 @@ const CLAUSES: { readonly [Of in State as Of['type']]: Wording<Of> } = {
   belowMinIsr: ({ isr, min }, isPast) => t().belowMinIsr(braces(isr), be(isPast), min),
   waitsFor: ({ brokers, areInIsr }, isPast) =>
     t().waitsFor(be(isPast), brokersNamed(brokers), be(isPast, brokers.length), areInIsr),
+  requestWaitsFor: ({ brokers }, isPast) =>
+    t().requestWaitsFor(be(isPast), brokersNamed(brokers), be(true, brokers.length)),
   replicas: ({ brokers }, isPast) => t().replicas(brokersNamed(brokers), be(isPast, 2)),
   allInSync: ({ partitions }) => t().allInSync(partitions),
   alsoTroubled: ({ partitions }, _, { partitionNames }) =>

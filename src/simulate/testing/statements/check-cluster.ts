@@ -42,7 +42,11 @@ function isFaultOrRepair({ event }: Moment): boolean {
 
 /** The records that the frame's advance of the high watermark has passed. */
 function passedIn({ now }: Scene) {
-  const { broker = now.registered.leader, from = 0, to = 0 } = eventAt(now, 'HighWatermarkAdvanced') ?? {};
+  const {
+    broker = now.registered.leader,
+    from = 0,
+    to = 0,
+  } = eventAt(now, 'HighWatermarkAdvanced') ?? {};
   const log = replicaOf(now, broker)?.log;
   return { broker, log, from, to, values: valuesIn(log, from, to) };
 }
@@ -53,12 +57,18 @@ function proposalIn({ now }: Scene, change: 'shrink' | 'expand') {
   const { leader = null, isr = [], proposed = [] } = event?.change === change ? event : {};
   const followerOf = (id: BrokerId) =>
     replicaOf(now, leader)?.internals?.followers.find(({ brokerId }) => brokerId === id);
-  return { leader, followerOf, moved: change === 'shrink' ? minus(isr, proposed) : minus(proposed, isr) };
+  return {
+    leader,
+    followerOf,
+    moved: change === 'shrink' ? minus(isr, proposed) : minus(proposed, isr),
+  };
 }
 
 export function isStalled(now: Moment): boolean {
   const { leader } = now.registered;
-  return actsAsLeader(now, leader) && endOf(now, leader) > (replicaOf(now, leader)?.highWatermark ?? 0);
+  return (
+    actsAsLeader(now, leader) && endOf(now, leader) > (replicaOf(now, leader)?.highWatermark ?? 0)
+  );
 }
 
 export const CLUSTER_CHECKERS = {
@@ -74,9 +84,13 @@ export const CLUSTER_CHECKERS = {
     const { broker, from, to, values: passed } = passedIn(scene);
     return {
       'are the committed records': isEqual(passed, values),
-      'is the ISR': [now.registered.isr, now.roles[`${broker}`]?.isr ?? []].some((one) => isSameSet(one, isr)),
+      'is the ISR': [now.registered.isr, now.roles[`${broker}`]?.isr ?? []].some((one) =>
+        isSameSet(one, isr),
+      ),
       'has the leader if it is alone': isr.length > 1 || isr[0] === broker,
-      'have these records': each(isr, (id) => isEqual(valuesIn(replicaOf(now, id)?.log, from, to), values)),
+      'have these records': each(isr, (id) =>
+        isEqual(valuesIn(replicaOf(now, id)?.log, from, to), values),
+      ),
     };
   },
   stalled({ highWatermark, values }, { now, commits }) {
@@ -86,31 +100,43 @@ export const CLUSTER_CHECKERS = {
       'is the leader’s high watermark': leader?.highWatermark === highWatermark,
       'has records to commit': isStalled(now),
       ...(values.length === 0
-        ? { 'was higher before': commits.some(({ frame, end }) => frame <= now.frame && end > highWatermark) }
+        ? {
+            'was higher before': commits.some(
+              ({ frame, end }) => frame <= now.frame && end > highWatermark,
+            ),
+          }
         : {
-            'is the next record': isEqual(valuesIn(leader?.log, highWatermark, highWatermark + 1), values),
+            'is the next record': isEqual(
+              valuesIn(leader?.log, highWatermark, highWatermark + 1),
+              values,
+            ),
             'is not committed': batch && !isCommitted(commits, batch, now),
           }),
     };
   },
   proposed: ({ leader, change, brokers }, scene) => ({
     'is the proposer': proposalIn(scene, change).leader === leader,
-    'are the moved brokers': brokers.length > 0 && isSameSet(proposalIn(scene, change).moved, brokers),
+    'are the moved brokers':
+      brokers.length > 0 && isSameSet(proposalIn(scene, change).moved, brokers),
   }),
   isrChanged({ change, brokers, isr }, { before, now }) {
     const [was, is] = [before.registered.isr, now.registered.isr];
     return {
       'is the new ISR': isSameSet(is, isr),
       'are the moved brokers':
-        brokers.length > 0 && isSameSet(change === 'shrink' ? minus(was, is) : minus(is, was), brokers),
-      'changes its size in this way': change === 'shrink' ? is.length < was.length : is.length > was.length,
+        brokers.length > 0 &&
+        isSameSet(change === 'shrink' ? minus(was, is) : minus(is, was), brokers),
+      'changes its size in this way':
+        change === 'shrink' ? is.length < was.length : is.length > was.length,
     };
   },
   accepted(_, scene) {
     const { now, before } = scene;
     const asked = lastMoment(scene, (at) => {
       const event = eventAt(at, 'IsrChangeProposed');
-      return event?.leader === before.registered.leader && isSameSet(event.proposed, now.registered.isr);
+      return (
+        event?.leader === before.registered.leader && isSameSet(event.proposed, now.registered.isr)
+      );
     });
     return {
       'is a response': eventAt(now, 'PartitionChanged')?.cause === 'alterPartition',
@@ -123,7 +149,10 @@ export const CLUSTER_CHECKERS = {
     return {
       'are the proposal’s': isSameSet(moved, brokers),
       'is the setting': limitMs === view.settings.replicaLagTimeMaxMs,
-      'have lagged for longer': each(brokers, (id) => nowMs - (followerOf(id)?.lastCaughtUpMs ?? nowMs) > limitMs),
+      'have lagged for longer': each(
+        brokers,
+        (id) => nowMs - (followerOf(id)?.lastCaughtUpMs ?? nowMs) > limitMs,
+      ),
     };
   },
   caughtUp({ brokers, hasEpochStart }, scene) {
@@ -145,8 +174,8 @@ export const CLUSTER_CHECKERS = {
     };
   },
   flapping({ broker, shrinks, expansions }, scene) {
-    const isIn = since(scene, lastMoment(scene, isFaultOrRepair)?.frame ?? 0).map(({ registered }) =>
-      registered.isr.includes(broker),
+    const isIn = since(scene, lastMoment(scene, isFaultOrRepair)?.frame ?? 0).map(
+      ({ registered }) => registered.isr.includes(broker),
     );
     const moves = isIn.filter((is, at) => at > 0 && is !== isIn[at - 1]);
     return {
@@ -196,7 +225,9 @@ export const CLUSTER_CHECKERS = {
       replicas.includes(id) &&
       id !== eventAt(now, 'PartitionChanged')?.broker &&
       now.view.partition.inOfflineLogDir?.includes(id) !== true &&
-      now.view.controller?.brokers.some((one) => one.brokerId === id && !one.fenced && !one.shuttingDown);
+      now.view.controller?.brokers.some(
+        (one) => one.brokerId === id && !one.fenced && !one.shuttingDown,
+      );
     const is = {
       isr: isr.includes(leader),
       elr: elr.includes(leader),
@@ -223,6 +254,7 @@ export const CLUSTER_CHECKERS = {
   }),
   steppedDown: ({ broker, leaderEpoch }, { before, now }) => ({
     led: before.roles[broker]?.isLeader,
-    'follows in that epoch': now.roles[broker]?.isLeader === false && now.roles[broker].leaderEpoch === leaderEpoch,
+    'follows in that epoch':
+      now.roles[broker]?.isLeader === false && now.roles[broker].leaderEpoch === leaderEpoch,
   }),
 } satisfies Partial<Checkers<Happening>>;

@@ -2,7 +2,15 @@
 import { isEqual } from 'es-toolkit';
 import type { BrokerId, EndPoint } from '#core/ids';
 import type { FencedRequest, Happening } from '#engine/story/statement';
-import { actsAsLeader, each, errorAt, lastMoment, since, type Checkers, type Scene } from './evidence';
+import {
+  actsAsLeader,
+  each,
+  errorAt,
+  lastMoment,
+  since,
+  type Checkers,
+  type Scene,
+} from './evidence';
 import { replicaOf, type Moment } from './moments';
 import { copiesIn, isBy, recordCount, writeIdOf } from './writes';
 
@@ -10,7 +18,10 @@ import { copiesIn, isBy, recordCount, writeIdOf } from './writes';
 function attemptIn(scene: Scene) {
   const { writes, now } = scene;
   const write = writes.find(({ id }) => id === writeIdOf(now));
-  const from = write?.attempts.findLast(({ at }) => isBy(at, now))?.at.frame ?? write?.begun.frame ?? now.frame;
+  const from =
+    write?.attempts.findLast(({ at }) => isBy(at, now))?.at.frame ??
+    write?.begun.frame ??
+    now.frame;
   const broker = 'broker' in now.event ? now.event.broker : null;
   const appends = write?.appends.filter((one) => isBy(one.at, now)) ?? [];
   return {
@@ -40,7 +51,8 @@ interface Fenced {
 export function fencedAt(at: Moment): Fenced | undefined {
   const { event, view, nowMs } = at;
   if (event.type === 'LeaderDiscovered') {
-    const { error, atMs } = view.clients?.consumers.find(({ name }) => name === event.client)?.lastRejection ?? {};
+    const { error, atMs } =
+      view.clients?.consumers.find(({ name }) => name === event.client)?.lastRejection ?? {};
     const isFenced = error === 'FENCED_LEADER_EPOCH' && atMs === nowMs;
     return isFenced ? { receiver: event.source, request: 'read', sender: null } : undefined;
   }
@@ -83,10 +95,15 @@ export const REQUEST_CHECKERS = {
   timedOutBelowMinIsr: ({ broker }, scene) => ({
     'times out': errorAt(scene.now) === 'REQUEST_TIMED_OUT' && attemptIn(scene).broker === broker,
     'holds its high watermark back': replicaOf(scene.now, broker)?.internals?.strictMinIsr,
-    'has too small an ISR': each(minimaOf(scene.now, broker), (min) => (scene.now.roles[broker]?.isr.length ?? min) < min),
+    'has too small an ISR': each(
+      minimaOf(scene.now, broker),
+      (min) => (scene.now.roles[broker]?.isr.length ?? min) < min,
+    ),
     'has not committed the record': scene.writes
       .find(({ id }) => id === writeIdOf(scene.now))
-      ?.appends.some(({ batch }) => batch.nextOffset > (replicaOf(scene.now, broker)?.highWatermark ?? 0)),
+      ?.appends.some(
+        ({ batch }) => batch.nextOffset > (replicaOf(scene.now, broker)?.highWatermark ?? 0),
+      ),
   }),
   tooFewInSync: ({ broker, size, min }, scene) => ({
     'is too few': size < min && attemptIn(scene).broker === broker,
@@ -103,7 +120,24 @@ export const REQUEST_CHECKERS = {
     };
   },
   keptForRetry: (_, { now }) => ({ 'is retried': now.event.type === 'RecordRetried' }),
-  failedInAll: ({ count }, { writes, now }) => ({
+  resumed: ({ ms }, { writes, now }) => ({
+    'is an acknowledgement': now.event.type === 'RecordAcknowledged',
+    'had none for so long': !writes.some(
+      ({ client, written }) =>
+        client !== undefined &&
+        written &&
+        written.frame < now.frame &&
+        written.nowMs > now.nowMs - ms,
+    ),
+    // A record's first event is its sending, which comes after linger.ms.
+    'had a write to wait for': writes.some(({ begun, client, written, failed }) => {
+      const { settings } = now.view.clients?.producers.find(({ name }) => name === client) ?? {};
+      const isOpen = ((written ?? failed)?.nowMs ?? Infinity) > now.nowMs - ms;
+      return isOpen && begun.nowMs - Number(settings?.['linger.ms'] ?? 0) <= now.nowMs - ms;
+    }),
+  }),
+  failedInAll: ({ count, ms }, { writes, now, said, moments }) => ({
+    'is so long after the first': moments[said[0]?.frame ?? -1]?.nowMs === now.nowMs - ms,
     'are so many': recordCount(writes.filter(({ failed }) => isBy(failed, now))) === count,
   }),
   error: ({ error }, { now }) => ({
@@ -117,18 +151,33 @@ export const REQUEST_CHECKERS = {
     const { receiver, sender = null } = fencedAt(now) ?? {};
     const epochOf = (at: Moment, id: EndPoint | undefined) =>
       (id === 'controller' ? at.registered : at.roles[`${id}`])?.leaderEpoch;
-    const hasKnown = (id: EndPoint | undefined, epoch: number) => lastMoment(scene, (at) => epochOf(at, id) === epoch) !== undefined;
+    const hasKnown = (id: EndPoint | undefined, epoch: number) =>
+      lastMoment(scene, (at) => epochOf(at, id) === epoch) !== undefined;
     const command = 'request' in now.event ? run.commands[now.event.request - 1] : undefined;
-    const given = Object.entries(command ?? {}).find(([field]) => /^(currentL|l)eaderEpoch$/.test(field) && command && (field.startsWith('current') || !('currentLeaderEpoch' in command)));
+    const given = Object.entries(command ?? {}).find(
+      ([field]) =>
+        /^(currentL|l)eaderEpoch$/.test(field) &&
+        command &&
+        (field.startsWith('current') || !('currentLeaderEpoch' in command)),
+    );
     return {
       'is older': old < current,
       // A client sees the rejection only when the response arrives.
-      'is the receiver’s epoch': sender === null ? hasKnown(receiver, current) : epochOf(now, receiver) === current,
-      'is the sender’s epoch': sender === null ? (given?.[1] ?? old) === old : hasKnown(sender, old),
+      'is the receiver’s epoch':
+        sender === null ? hasKnown(receiver, current) : epochOf(now, receiver) === current,
+      'is the sender’s epoch':
+        sender === null ? (given?.[1] ?? old) === old : hasKnown(sender, old),
     };
   },
   alsoFenced: ({ brokers }, scene) => ({
-    'are fenced too': each(brokers, (id) => since(scene, scene.stepFrom).some((at) => fencedAt(at)?.sender === id)),
-    'are other brokers': !scene.said.some((one) => one.type === 'fenced' && one.partition === scene.said.at(-1)?.partition && brokers.includes(one.sender ?? NaN)),
+    'are fenced too': each(brokers, (id) =>
+      since(scene, scene.stepFrom).some((at) => fencedAt(at)?.sender === id),
+    ),
+    'are other brokers': !scene.said.some(
+      (one) =>
+        one.type === 'fenced' &&
+        one.partition === scene.said.at(-1)?.partition &&
+        brokers.includes(one.sender ?? NaN),
+    ),
   }),
 } satisfies Partial<Checkers<Happening>>;

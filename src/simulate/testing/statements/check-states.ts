@@ -37,7 +37,9 @@ function isAbsent(scene: Scene, id: BrokerId, how: Absence): boolean {
     return event?.broker === id && event.dir === dir;
   });
   const isBrokenAtStart = started?.brokenDisks[`${id} ${dir}`] !== undefined;
-  return isRunning(now, id) && (isBrokenAtStart || (wentOffline?.frame ?? -1) > (started?.frame ?? -1));
+  return (
+    isRunning(now, id) && (isBrokenAtStart || (wentOffline?.frame ?? -1) > (started?.frame ?? -1))
+  );
 }
 
 /** The loss of the quorum has its own event, which follows the fault's in the same ms. */
@@ -94,7 +96,10 @@ function hasTrouble(scene: Scene, first: { readonly type: string } | undefined):
     absentLeader: () => leader !== null && !actsAsLeader(now, leader),
     belowMinIsr: () => isr.length < now.minIsr,
     absent: () =>
-      isr.some((id) => !isRunning(now, id) || isAbsent(scene, id, 'starting') || isAbsent(scene, id, 'offline')),
+      isr.some(
+        (id) =>
+          !isRunning(now, id) || isAbsent(scene, id, 'starting') || isAbsent(scene, id, 'offline'),
+      ),
     behind: () => isr.some((id) => endOf(now, id) < endOf(now, leader)),
     leads: () => isr.length < replicas.length,
   };
@@ -189,6 +194,7 @@ export const STATE_CHECKERS: Checkers<State> = {
     'are in the ISR': each(brokers, (id) => now.registered.isr.includes(id)),
   }),
   outOfIsr: ({ brokers }, { now }) => ({
+    'are replicas': each(brokers, (id) => now.registered.replicas.includes(id)),
     'are not in the ISR': each(brokers, (id) => !now.registered.isr.includes(id)),
   }),
   behind: ({ brokers }, { now }) => ({
@@ -200,6 +206,17 @@ export const STATE_CHECKERS: Checkers<State> = {
     'is the setting': min === now.minIsr,
     'is smaller': isr.length < min,
   }),
+  requestWaitsFor({ brokers }, { now, moments }) {
+    const request = now.view.waiters[0]?.request;
+    const began = moments.find(
+      ({ event }) => event.type === 'ProduceWaiting' && event.request === request,
+    );
+    const target = began ? endOf(began, began.registered.leader) : 0;
+    return {
+      'were in the ISR at the append': each(brokers, (id) => began?.registered.isr.includes(id)),
+      'lack the request’s records': each(brokers, (id) => endOf(now, id) < target),
+    };
+  },
   waitsFor({ brokers, areInIsr }, { now }) {
     const { leader } = now.registered;
     const { highWatermark = 0, internals } = replicaOf(now, leader) ?? {};
@@ -208,12 +225,19 @@ export const STATE_CHECKERS: Checkers<State> = {
         ? (internals.followers.find(({ brokerId }) => brokerId === id)?.logEndOffset ?? 0)
         : endOf(now, id);
     const { isr = [] } = now.roles[`${leader}`] ?? {};
+    const sinceMs = now.view.nowMs - now.view.settings.replicaLagTimeMaxMs;
+    const mayJoin = (id: BrokerId) =>
+      internals?.proposal?.isr.includes(id) === true ||
+      internals?.followers.some((one) => one.brokerId === id && one.lastCaughtUpMs >= sinceMs);
     return {
       'the leader acts as leader': actsAsLeader(now, leader),
       'has uncommitted records': endOf(now, leader) > highWatermark,
-      'have not fetched them': each(brokers, (id) => id !== leader && knownEndOf(id) <= highWatermark),
-      'are in its ISR, or proposed for it': each(brokers, (id) =>
-        areInIsr ? isr.includes(id) : !isr.includes(id) && internals?.proposal?.isr.includes(id),
+      'have not fetched them': each(
+        brokers,
+        (id) => id !== leader && knownEndOf(id) <= highWatermark,
+      ),
+      'are in its ISR, or may join it': each(brokers, (id) =>
+        areInIsr ? isr.includes(id) : !isr.includes(id) && mayJoin(id),
       ),
     };
   },
@@ -225,14 +249,18 @@ export const STATE_CHECKERS: Checkers<State> = {
     'have a leader and a full ISR': each(run.partitions, ({ moments }) => {
       const at = moments[now.frame];
       return (
-        at && actsAsLeader(at, at.registered.leader) && isSameSet(at.registered.isr, at.registered.replicas)
+        at &&
+        actsAsLeader(at, at.registered.leader) &&
+        isSameSet(at.registered.isr, at.registered.replicas)
       );
     }),
   }),
   alsoTroubled: ({ partitions }, scene) => ({
     'have that trouble': each(partitions, (partition) => {
       const other = sceneIn(scene, partition);
-      return other && other.name !== scene.name && hasTrouble(other, scene.said[scene.text.dated ?? 0]);
+      return (
+        other && other.name !== scene.name && hasTrouble(other, scene.said[scene.text.dated ?? 0])
+      );
     }),
   }),
   waiting: ({ kind }, scene) => ({ 'has waited': isWaiting(scene, kind) }),
@@ -258,7 +286,10 @@ export const STATE_CHECKERS: Checkers<State> = {
   },
   awaitsResponse: ({ broker }, scene) => ({ 'has a request there': awaitsBroker(scene, broker) }),
   behindRequest({ broker, name }, scene) {
-    const other = sceneIn(scene, scene.run.partitions.findIndex((one) => one.name === name));
+    const other = sceneIn(
+      scene,
+      scene.run.partitions.findIndex((one) => one.name === name),
+    );
     return {
       'is another partition': name !== scene.name,
       'has a request there': other && awaitsBroker(other, broker),

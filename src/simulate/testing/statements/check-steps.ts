@@ -8,7 +8,20 @@ import { each, errorAt, minus, sceneIn, since, type Checkers, type Scene } from 
 import type { Moment } from './moments';
 import { isMissing } from './writes';
 
-const ACTORS = ['type', 'node', 'peer', 'broker', 'leader', 'client', 'change', 'error', 'exception', 'command', 'proposed', 'name'];
+const ACTORS = [
+  'type',
+  'node',
+  'peer',
+  'broker',
+  'leader',
+  'client',
+  'change',
+  'error',
+  'exception',
+  'command',
+  'proposed',
+  'name',
+];
 
 /** Whether a frame acknowledges a write that a person has sent. */
 function isOwnWrite({ event, view }: Moment): boolean {
@@ -20,8 +33,15 @@ function isOwnWrite({ event, view }: Moment): boolean {
 /** Whether two frames report the same thing, in the sense of a sentence that counts them. */
 function isRepeat(one: Moment, other: Moment, what: string): boolean {
   const [event, last] = [one.event, other.event];
-  if (what === 'events') return isEqual(...([event, last].map((each) => pick(each as Record<string, unknown>, ACTORS)) as [object, object]));
-  if (what === 'writes') return isOwnWrite(one) && 'acks' in event && 'acks' in last && event.acks === last.acks;
+  if (what === 'events')
+    return isEqual(
+      ...([event, last].map((each) => pick(each as Record<string, unknown>, ACTORS)) as [
+        object,
+        object,
+      ]),
+    );
+  if (what === 'writes')
+    return isOwnWrite(one) && 'acks' in event && 'acks' in last && event.acks === last.acks;
   return isAlike(one, other);
 }
 
@@ -42,9 +62,13 @@ function happensIn(scene: Scene, kind: Extract<Happening, { type: 'elsewhere' }>
   const shown = { ...scene, now: moments[text.shownAt] ?? scene.now };
   switch (kind) {
     case 'election':
-      return inStep(({ registered: is }, { registered: was }) => is.leader !== null && is.leader !== was.leader);
+      return inStep(
+        ({ registered: is }, { registered: was }) => is.leader !== null && is.leader !== was.leader,
+      );
     case 'leaderless':
-      return inStep(({ registered: is }, { registered: was }) => is.leader === null && was.leader !== null);
+      return inStep(
+        ({ registered: is }, { registered: was }) => is.leader === null && was.leader !== null,
+      );
     case 'shrink':
       return inStep((now, before) => minus(before.registered.isr, now.registered.isr).length > 0);
     case 'expand':
@@ -56,7 +80,11 @@ function happensIn(scene: Scene, kind: Extract<Happening, { type: 'elsewhere' }>
     case 'advance':
       return inStep(({ event }) => event.type === 'HighWatermarkAdvanced');
     case 'truncation':
-      return inStep(({ event }) => event.type === 'LogTruncated' || (event.type === 'LogStartAdvanced' && event.cause === 'behindLeader'));
+      return inStep(
+        ({ event }) =>
+          event.type === 'LogTruncated' ||
+          (event.type === 'LogStartAdvanced' && event.cause === 'behindLeader'),
+      );
     case 'stall':
       return inStep(isStalled);
     case 'loss':
@@ -75,7 +103,10 @@ function happensIn(scene: Scene, kind: Extract<Happening, { type: 'elsewhere' }>
 
 export const STEP_CHECKERS = {
   event: ({ event, after }, { run, now }) => ({
-    'is the frame’s event': isEqual(run.partitions[event.partition ?? 0]?.moments[now.frame]?.event, event),
+    'is the frame’s event': isEqual(
+      run.partitions[event.partition ?? 0]?.moments[now.frame]?.event,
+      event,
+    ),
     'has the frame’s view': after.nowMs === now.nowMs,
   }),
   repeated({ what, count, ms }, scene) {

@@ -16,14 +16,24 @@ function otherThan(field: string, value: unknown): unknown {
  * Corrupts each field of each statement, and notes under its type and name whether a checker has rejected that. A corrupted
  * statement can be true by chance, so one rejection is enough.
  */
-export function tryCorruptions(run: Evidence, texts: readonly Text[], rejected: Map<string, boolean>): void {
+export function tryCorruptions(
+  run: Evidence,
+  texts: readonly Text[],
+  rejected: Map<string, boolean>,
+): void {
   for (const text of texts) {
     text.statements.forEach((statement, position) => {
       const attempt = (name: string, change: object, shown: Partial<Text> = {}): void => {
         const key = `${statement.type}.${name}`;
         if (rejected.get(key) === true) return;
-        const statements = text.statements.with(position, { ...statement, ...change } as DebriefStatement);
-        rejected.set(key, falseClaimsOf(run, { ...text, ...shown, statements }, position).length > 0);
+        const statements = text.statements.with(position, {
+          ...statement,
+          ...change,
+        } as DebriefStatement);
+        rejected.set(
+          key,
+          falseClaimsOf(run, { ...text, ...shown, statements }, position).length > 0,
+        );
       };
       for (const [field, value] of Object.entries(statement)) {
         const other = field === 'partition' ? undefined : otherThan(field, value);
@@ -37,4 +47,10 @@ export function tryCorruptions(run: Evidence, texts: readonly Text[], rejected: 
 }
 
 /** These hold in a cluster that has just opened, or do not depend on their frame. */
-const TRUE_AT_THE_OPENING: readonly DebriefStatement['type'][] = ['allInSync', 'inIsr', 'nothingLost', 'waitedHarmlessly'];
+const TRUE_AT_THE_OPENING: readonly DebriefStatement['type'][] = [
+  'allInSync',
+  'inIsr',
+  'nothingLost',
+  'readsFrom',
+  'waitedHarmlessly',
+];

@@ -65,7 +65,11 @@ export type Checkers<Of extends { readonly type: string }> = {
   readonly [One in Of as One['type']]: (statement: One, scene: Scene) => Claims;
 };
 
-export function sceneIn(scene: Scene, partition: number, frame = scene.now.frame): Scene | undefined {
+export function sceneIn(
+  scene: Scene,
+  partition: number,
+  frame = scene.now.frame,
+): Scene | undefined {
   const own = scene.run.partitions[partition];
   const now = own?.moments[frame];
   return own && now && { ...scene, ...own, now, before: own.moments[frame - 1] ?? now };
@@ -75,7 +79,7 @@ export function eventAt<Type extends EventType>(
   { event }: Moment,
   type: Type,
 ): EventOf<Type> | undefined {
-  return event.type === type ? (event as EventOf<Type>) : undefined;
+  return event.type === type ? (event as unknown as EventOf<Type>) : undefined;
 }
 
 /** The newest moment up to the scene's for which `is` holds. */
@@ -100,7 +104,10 @@ export function minus(all: readonly BrokerId[], some: readonly BrokerId[]): read
 }
 
 /** Like `every`, but a sentence about nobody is false. */
-export function each<Item>(items: readonly Item[], is: (item: Item) => boolean | undefined): boolean {
+export function each<Item>(
+  items: readonly Item[],
+  is: (item: Item) => boolean | undefined,
+): boolean {
   return items.length > 0 && items.every((item) => is(item) === true);
 }
 
@@ -121,10 +128,16 @@ export function actsAsLeader(moment: Moment, id: BrokerId | null): boolean {
 }
 
 /** No event lists the links that a zone's partition blocks, so they come from the view. */
-export function isBlocked({ links, view }: Moment, from: EndPoint, to: EndPoint): boolean {
+export function isBlocked(
+  { links, view, partitionedZones }: Moment,
+  from: EndPoint,
+  to: EndPoint,
+): boolean {
   return (
     links[linkKey(from, to)]?.isBlocked === true ||
-    view.links.some((link) => link.byZone && link.from === from && link.to === to)
+    // No event says on which side of a zone's partition the controller is.
+    (partitionedZones.length > 0 &&
+      view.links.some((link) => link.state === 'cut' && link.from === from && link.to === to))
   );
 }
 

@@ -40,6 +40,7 @@ interface Replayed {
   readonly roles: Table<Role>;
   /** By `linkKey`. */
   readonly links: Table<Link>;
+  readonly partitionedZones: readonly string[];
   /** By broker and directory. */
   readonly brokenDisks: Table<BrokerId>;
   readonly slowDisks: Table<BrokerId>;
@@ -57,7 +58,10 @@ export interface Moment extends Replayed {
 
 export const linkKey = (from: EndPoint, to: EndPoint): string => `${from} ${to}`;
 
-export function replicaOf({ view }: Pick<Moment, 'view'>, id: EndPoint | null): BrokerView | undefined {
+export function replicaOf(
+  { view }: Pick<Moment, 'view'>,
+  id: EndPoint | null,
+): BrokerView | undefined {
   return view.brokers.find(({ brokerId }) => brokerId === id);
 }
 
@@ -75,13 +79,19 @@ export function momentsOf(frames: readonly Frame[]): readonly Moment[] {
 
 function opening({ partition, settings }: ClusterView): Replayed {
   const { leader, leaderEpoch, isr, replicas } = partition;
-  const roleOf = (id: BrokerId): Role => ({ leaderEpoch, isLeader: id === leader, isr, epochStart: 0 });
+  const roleOf = (id: BrokerId): Role => ({
+    leaderEpoch,
+    isLeader: id === leader,
+    isr,
+    epochStart: 0,
+  });
   return {
     registered: { leader, leaderEpoch, isr, replicas, elr: [], lastKnownLeader: null },
     minIsr: settings.minInsyncReplicas,
     processes: {},
     roles: Object.fromEntries(replicas.map((id) => [id, roleOf(id)])),
     links: {},
+    partitionedZones: [],
     brokenDisks: {},
     slowDisks: {},
     newest: { broker: leader, leaderEpoch, log: undefined },
@@ -128,7 +138,9 @@ function replayed(known: Replayed, event: SimulationEvent, view: ClusterView): R
         : known;
     case 'NodeChanged': {
       const { node, change } = event;
-      const is = (state?: 'down' | 'paused') => ({ processes: { ...known.processes, [node]: state } });
+      const is = (state?: 'down' | 'paused') => ({
+        processes: { ...known.processes, [node]: state },
+      });
       if (change === 'crashed' || change === 'stopped')
         return { ...withRole(node, undefined), ...is('down') };
       if (change === 'paused') return { ...known, ...is('paused') };
@@ -143,10 +155,17 @@ function replayed(known: Replayed, event: SimulationEvent, view: ClusterView): R
       const { broker, dir, change } = event;
       const mark = (table: Table<BrokerId>, is: boolean) => ({
         ...table,
-        [`${broker} ${dir}`]: change === 'diskRepaired' ? undefined : is ? broker : table[`${broker} ${dir}`],
+        [`${broker} ${dir}`]:
+          change === 'diskRepaired' ? undefined : is ? broker : table[`${broker} ${dir}`],
       });
       const brokenDisks = mark(known.brokenDisks, change !== 'diskSlow');
       return { ...known, brokenDisks, slowDisks: mark(known.slowDisks, change === 'diskSlow') };
+    }
+    case 'ZoneChanged': {
+      const { zone, change } = event;
+      const others = known.partitionedZones.filter((one) => one !== zone);
+      if (change === 'healed') return { ...known, partitionedZones: others };
+      return change === 'partitioned' ? { ...known, partitionedZones: [...others, zone] } : known;
     }
     case 'LinkChanged':
     case 'ConnectionChanged':
@@ -155,9 +174,16 @@ function replayed(known: Replayed, event: SimulationEvent, view: ClusterView): R
     case 'IsrChanged':
       return inMiniKafka(known, { ...registered, isr: event.after });
     case 'LeaderElected':
-      return inMiniKafka(known, { ...registered, leader: event.leader, leaderEpoch: event.leaderEpoch });
+      return inMiniKafka(known, {
+        ...registered,
+        leader: event.leader,
+        leaderEpoch: event.leaderEpoch,
+      });
     case 'ClusterClosed':
-      return { ...known, processes: Object.fromEntries(registered.replicas.map((id) => [id, 'down'])) };
+      return {
+        ...known,
+        processes: Object.fromEntries(registered.replicas.map((id) => [id, 'down'])),
+      };
     case 'ClusterOpened': {
       const { leader, leaderEpoch, isr } = event;
       return inMiniKafka(known, { ...registered, leader, leaderEpoch, isr });
@@ -169,7 +195,12 @@ function replayed(known: Replayed, event: SimulationEvent, view: ClusterView): R
 
 function inMiniKafka(known: Replayed, registered: Registered): Replayed {
   const { leader, leaderEpoch, isr, replicas } = registered;
-  const roleOf = (id: BrokerId): Role => ({ leaderEpoch, isLeader: id === leader, isr, epochStart: 0 });
+  const roleOf = (id: BrokerId): Role => ({
+    leaderEpoch,
+    isLeader: id === leader,
+    isr,
+    epochStart: 0,
+  });
   return {
     ...known,
     registered,

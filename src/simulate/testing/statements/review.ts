@@ -38,8 +38,11 @@ function falseStatementsIn(evidence: Evidence, text: Told): readonly string[] {
 
 function badWordings(run: TrackHandle, texts: readonly Told[], chinese: Chosen): readonly string[] {
   // A record without a value is called null.
-  const hasTombstone = run.commands.some((one) => 'values' in one && one.values.some((value) => value === null));
-  const isBroken = (words: string) => /^\s*$|undefined|NaN|\[object| {2}/.test(words) || (!hasTombstone && words.includes('null'));
+  const hasTombstone = run.commands.some(
+    (one) => 'values' in one && one.values.some((value) => value === null),
+  );
+  const isBroken = (words: string) =>
+    /^\s*$|undefined|NaN|\[object| {2}/.test(words) || (!hasTombstone && words.includes('null'));
   const english = new Map(texts.map((text) => [text.words(), text]));
   choose(chinese);
   const translations = [...english.values()].map(({ words }) => words());
@@ -50,18 +53,30 @@ function badWordings(run: TrackHandle, texts: readonly Told[], chinese: Chosen):
     const limit = /^\S+-\d+: /.test(headline) ? 17 : 16;
     return wordCount(headline.replace(/\{.*?\}/g, 'set')) > limit ? headline : [];
   });
-  return [...broken.map((words) => `broken wording | ${words}`), ...long.map((words) => `long headline | ${words}`)];
+  return [
+    ...broken.map((words) => `broken wording | ${words}`),
+    ...long.map((words) => `long headline | ${words}`),
+  ];
 }
 
 const COUNTED_AS = { sentAndLost: 'lost', unknown: 'failed' } as const;
 
 /** The debriefs' counts must add up to the summary's, and to what the events and the logs show. */
-function wrongTotals(run: TrackHandle, { partitions }: Evidence, texts: readonly Told[]): readonly string[] {
+function wrongTotals(
+  run: TrackHandle,
+  { partitions }: Evidence,
+  texts: readonly Told[],
+): readonly string[] {
   const { records } = summaryOf(run);
-  const harms = texts.flatMap(({ statements }) => statements.filter((one) => one.type === 'harmed'));
+  const harms = texts.flatMap(({ statements }) =>
+    statements.filter((one) => one.type === 'harmed'),
+  );
   return (['lost', 'failed', 'duplicated', 'reordered'] as const).flatMap((kind) => {
     const told = harms
-      .filter(({ harm }) => (harm === 'sentAndLost' || harm === 'unknown' ? COUNTED_AS[harm] : harm) === kind)
+      .filter(
+        ({ harm }) =>
+          (harm === 'sentAndLost' || harm === 'unknown' ? COUNTED_AS[harm] : harm) === kind,
+      )
       .reduce((sum, { count }) => sum + count, 0);
     const found = partitions.flatMap(({ writes, moments }) => {
       const now = moments.at(-1);
@@ -69,9 +84,15 @@ function wrongTotals(run: TrackHandle, { partitions }: Evidence, texts: readonly
     });
     // A record with acks=0 can still be in flight, and a deleted one is not lost.
     const hasDeletion = run.rows.kinds.includes('LogStartAdvanced');
-    const sure = found.filter(({ acks, appends }) => kind !== 'lost' || (!hasDeletion && (acks !== '0' || appends.length > 0)));
-    const isRight = told === records[kind] && told >= recordCount(sure) && told <= recordCount(found);
-    return isRight ? [] : `wrong total of ${kind} | ${told} told, ${records[kind]} in the summary, ${recordCount(found)} found`;
+    const sure = found.filter(
+      ({ acks, appends }) =>
+        kind !== 'lost' || (!hasDeletion && (acks !== '0' || appends.length > 0)),
+    );
+    const isRight =
+      told === records[kind] && told >= recordCount(sure) && told <= recordCount(found);
+    return isRight
+      ? []
+      : `wrong total of ${kind} | ${told} told, ${records[kind]} in the summary, ${recordCount(found)} found`;
   });
 }
 
@@ -86,12 +107,16 @@ function resultFrom(at: Moment, moments: readonly Moment[]): number | null {
       return event.request >= 0 ? frame : null;
     case 'RecordAcknowledged':
     case 'RecordFailed':
-      return view.clients?.producers.find(({ name }) => name === event.client)?.intervalMs === 0 ? frame : null;
+      return view.clients?.producers.find(({ name }) => name === event.client)?.intervalMs === 0
+        ? frame
+        : null;
     // The result of an operator's request that succeeds is the change that it made before the response.
     case 'ElectionAnswered':
     case 'ReassignmentAnswered':
     case 'DeleteRecordsAnswered':
-      return errorAt(at) === null ? moments.findIndex(({ commandNumber }) => commandNumber === event.request) : frame;
+      return errorAt(at) === null
+        ? moments.findIndex(({ commandNumber }) => commandNumber === event.request)
+        : frame;
     case 'ClientAnswered':
     case 'RecordsRead':
     case 'ReadRejected':
@@ -108,8 +133,12 @@ function untoldResults({ partitions, steps }: Evidence): readonly string[] {
   return partitions.flatMap(({ moments }) =>
     moments.flatMap((at) => {
       const from = at.commandNumber === 0 ? null : resultFrom(at, moments);
-      const isTold = from === null || steps.some(({ fromFrame, toFrame }) => fromFrame <= at.frame && from <= toFrame);
-      return isTold ? [] : `untold ${at.event.type} | frame ${at.frame}: ${JSON.stringify({ ...at.event, why: undefined })}`;
+      const isTold =
+        from === null ||
+        steps.some(({ fromFrame, toFrame }) => fromFrame <= at.frame && from <= toFrame);
+      return isTold
+        ? []
+        : `untold ${at.event.type} | frame ${at.frame}: ${JSON.stringify({ ...at.event, why: undefined })}`;
     }),
   );
 }

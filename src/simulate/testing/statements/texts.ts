@@ -62,10 +62,20 @@ function captionsOf(track: TrackHandle): readonly Told[] {
     ...spread(track.commands.map((_, at) => track.lastFrameOf(at + 1))),
     ...spread(Array.from({ length: track.frameCount }, (_, frame) => frame)),
   ]);
-  const told = (source: string, shownAt: number, ask: () => Pick<Caption, 'text' | 'statements'>): Told => {
+  const told = (
+    source: string,
+    shownAt: number,
+    ask: () => Pick<Caption, 'text' | 'statements'>,
+  ): Told => {
     const { text, statements = [] } = ask();
     const dated = /^(Just before|[^:]* earlier): /.test(text) ? 1 : 0;
-    return { source: `${source} in ${track.partition}`, statements, shownAt, dated, words: () => (chosen() === ENGLISH ? text : ask().text) };
+    return {
+      source: `${source} in ${track.partition}`,
+      statements,
+      shownAt,
+      dated,
+      words: () => (chosen() === ENGLISH ? text : ask().text),
+    };
   };
   return [...frames]
     .filter((frame) => frame >= track.lastFrameOf(0) && frame < track.frameCount)
@@ -77,7 +87,12 @@ function captionsOf(track: TrackHandle): readonly Told[] {
     ]);
 }
 
-function debriefOf(run: TrackHandle, span: Outcome, statements: readonly DebriefStatement[], more: readonly string[] = []): Told {
+function debriefOf(
+  run: TrackHandle,
+  span: Outcome,
+  statements: readonly DebriefStatement[],
+  more: readonly string[] = [],
+): Told {
   return {
     source: `debrief of ${span.kind}`,
     statements,
@@ -101,7 +116,12 @@ export function outcomeTextsOf(run: TrackHandle): readonly Told[] {
 }
 
 export function debriefsOf(model: TimelineModel<unknown>, run: TrackHandle): readonly Told[] {
-  return finish(explainRun(model, run, outcomesOf(run))).map(({ outcome, statements, lines, notes, recovery }) =>
-    debriefOf(run, outcome, statements, [...lines.map(({ text }) => text), ...notes, ...(recovery === null ? [] : [recovery])]),
+  return finish(explainRun(model, run, outcomesOf(run))).map(
+    ({ outcome, statements, lines, notes, recovery }) =>
+      debriefOf(run, outcome, statements, [
+        ...lines.map(({ text }) => text),
+        ...notes,
+        ...(recovery === null ? [] : [recovery]),
+      ]),
   );
 }

@@ -28,7 +28,9 @@ export function writeIdOf({ event }: Moment): string | null {
     return `record ${event.batch.record}`;
   if ('record' in event) return `record ${event.record}`;
   const isOfProduce = event.type.startsWith('Produce') || event.type === 'RecordsAppended';
-  return isOfProduce && 'request' in event && event.request >= 0 ? `request ${event.request}` : null;
+  return isOfProduce && 'request' in event && event.request >= 0
+    ? `request ${event.request}`
+    : null;
 }
 
 export function writesOf(moments: readonly Moment[]): readonly Write[] {
@@ -144,6 +146,7 @@ export function commitsOf(moments: readonly Moment[]): readonly Commit[] {
 
 export function isCommitted(commits: readonly Commit[], batch: Batch, now: Moment): boolean {
   return commits.some(
-    ({ frame, log, end }) => frame <= now.frame && batch.nextOffset <= end && holdsBatch(log, batch),
+    ({ frame, log, end }) =>
+      frame <= now.frame && batch.nextOffset <= end && holdsBatch(log, batch),
   );
 }
