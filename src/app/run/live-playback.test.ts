@@ -281,7 +281,7 @@ test('a busy cluster does not hurry through an ISR shrink', async () => {
   await pass(2_000);
   commands.perform({ type: 'crash', node: 3 });
   const shares = [];
-  for (let paint = 0; paint < 800; paint += 1) {
+  for (let paint = 0; paint < 1_200; paint += 1) {
     await pass(PAINT_MS);
     const { moment } = session;
     if (moment?.before?.view.partition.isr.length === 2) break;

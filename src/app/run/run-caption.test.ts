@@ -133,7 +133,8 @@ test.each([2, 5] as const)(
     expect(seen.length).toBeGreaterThan(2);
     const steps = session.run?.steps.filter(({ automatic }) => automatic) ?? [];
     seen.slice(1).forEach(({ text, at, pictured }, before) => {
-      const step = steps.find((each) => each.text === text);
+      // A step's text can grow while its last events come.
+      const step = steps.find((each) => each.text?.startsWith(text));
       // Only a step cuts another caption short, and only a step names a record.
       if (step !== undefined) expect(pictured).toBeGreaterThanOrEqual(step.eventAt ?? Infinity);
       else expect(text).not.toContain('“');
@@ -208,6 +209,8 @@ test.each([false, true])(
       expect(performance.now() - startedAt, step.name).toBeLessThanOrEqual(10_000);
       await pass(PAINT_MS);
       expect([session.restsAt, caption.text]).toEqual([step.frame, step.text]);
+      // The text of a wait is the cluster's state, which already holds before the wait gets its step.
+      if (step.automatic?.kind === 'wait') continue;
       for (const { pictured } of seen.filter((each) => each.text === step.text))
         expect(pictured).toBeGreaterThanOrEqual(step.eventAt ?? Infinity);
     }

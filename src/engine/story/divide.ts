@@ -84,7 +84,7 @@ export function tellFrame<State>(
   const newest = story.at(-1);
   const memory = newest?.memory ?? NO_MEMORY;
   const keyEvents = keyEventsOf(track, model, frame, memory, command.view).filter(
-    (each) => !command.runsClock || !isOldNews(each, newest, memory),
+    (each) => !command.runsClock || !(isOldNews(each, newest, memory) || isRoutine(each)),
   );
   const isInScene = ({ main }: StoryStep): boolean =>
     frame.after.view.nowMs - main.after.view.nowMs <= SCENE_MS;
@@ -223,6 +223,11 @@ function isOldNews(keyEvent: KeyEvent, newest: StoryEntry | undefined, memory: M
     memory.failures.includes(keyEvent.key) &&
     newest?.main.key !== keyEvent.key
   );
+}
+
+/** While MiniKafka's clock runs, its writes and fetches are no person's commands. */
+function isRoutine({ kind, after }: KeyEvent): boolean {
+  return kind === 'result' && !after.view.capabilities.network;
 }
 
 function isRepeat(one: KeyEvent, other: KeyEvent): boolean {
