@@ -164,7 +164,7 @@ function leaderlessTimes({ rows, end }: TrackHandle): readonly string[] {
   return [
     ...(downMs === 0
       ? []
-      : [`The leader was down or paused for ${roundedDuration(downMs)} in all.`]),
+      : [`The leader was down, paused or still starting for ${roundedDuration(downMs)} in all.`]),
     ...(offlineMs === 0 && still === ''
       ? []
       : [`The partition had no leader for ${roundedDuration(offlineMs)}${still}.`]),
@@ -237,7 +237,8 @@ function lastingFaults({ end: { view }, rows }: TrackHandle): readonly string[] 
     ...(quorum?.voters ?? []).flatMap(({ id, broker, state }) =>
       broker === null && state !== 'connected' ? `Controller voter ${id} is still ${state}.` : [],
     ),
-    ...(links.length > 0 ? ['A network fault is still in effect.'] : []),
+    ...(links.some(({ state }) => state !== 'open') ? ['A network fault is still in effect.'] : []),
+    ...(links.some(({ state }) => state === 'open') ? ['A link still has its own delay.'] : []),
     ...(hasDiskFault ? ['A log directory is still faulty, slow or offline.'] : []),
   ];
 }

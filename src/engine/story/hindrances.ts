@@ -33,9 +33,12 @@ export function blockedLink(view: ClusterView, one: EndPoint, other: EndPoint): 
   return back ? { type: 'link', from: other, to: one, how: 'oneWay' } : null;
 }
 
+/** A link can be given a delay that is no longer than the usual one. */
+const SLOW_LINK_MS = 10;
+
 export function slowLink(view: ClusterView, from: EndPoint, to: EndPoint): Hindrance | null {
   const isSlow = [linkOf(view, from, to), linkOf(view, to, from)].some(
-    (link) => (link?.delayMs ?? 0) > 0,
+    (link) => (link?.delayMs ?? 0) >= SLOW_LINK_MS,
   );
   return isSlow ? { type: 'link', from, to, how: 'slow' } : null;
 }

@@ -16,6 +16,8 @@ export type Statement<Of = Fact> = Of & {
   readonly partition: PartitionIndex | null;
   /** Set on a state that is worded as past. Every other state holds at the frame at which its text is shown. */
   readonly isPast?: true;
+  /** Set on a happening that comes this long after its step's headline, unless it has its own `ms` or comes at once. */
+  readonly laterMs?: Ms;
 };
 
 export type Fact = Happening | State;
@@ -76,7 +78,10 @@ type IsrHappening =
   | Is<'sessionExpired', { broker: BrokerId; timeoutMs: Ms }>
   /** Why else the controller changes the partition. */
   | Is<'brokerChanged', { broker: BrokerId; change: BrokerChange }>
-  | Is<'reassigning'>;
+  /** A reassignment changes the replicas, and with `isComplete` it ends. */
+  | Is<'reassigning', { isComplete: boolean }>
+  /** An operator has asked for this unclean election. */
+  | Is<'requested'>;
 
 export type BrokerChange =
   | 'unfenced'

@@ -1,11 +1,12 @@
 /** What a step says: what happened, what had led to it, and what holds now. It never looks past the step's last frame. */
 import { uniqBy } from 'es-toolkit';
 import { groupBy } from '#core/group-by';
-import type { FrameIndex, PartitionIndex } from '#core/ids';
+import type { FrameIndex, Ms, PartitionIndex } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import { timeOf } from '../frame-at-time';
 import { situationsOf } from '../partitions/totals';
 import type { TrackHandle } from '../track-handle';
+import { LASTING_MS } from './key-events';
 import { stated, SUMMED_KINDS, type Happening, type Statement } from './statement';
 import {
   byGravity,
@@ -23,6 +24,7 @@ import { tellDuplicate, tellLoss, tellTruncation } from './tell/records';
 import { tellFailure, tellFenced, tellRejection } from './tell/rejections';
 import { tellEvent, type Teller, type Telling } from './tell/telling';
 import { tellAdvance, tellResult, tellStall, tellWait } from './tell/watermark';
+import { isState } from './words/states';
 
 const TELLERS: Readonly<Record<StepKind, Teller>> = {
   loss: tellLoss,
@@ -118,7 +120,14 @@ export function statementsOf(
       .filter(({ type }) => type === 'belowMinIsr')
       .slice(0, 1),
   ];
-  return uniqBy(all, (one) => (one.type === 'event' ? one.event : JSON.stringify(one)));
+  const told = uniqBy(all, (one) => (one.type === 'event' ? one.event : JSON.stringify(one)));
+  return told.map((one) => dated(one, timeOf(track, one.frame) - timeOf(track, main.frame)));
+}
+
+/** A step is listed at the time of its headline, so whatever happens much later must say so. */
+function dated(statement: Statement, laterMs: Ms): Statement {
+  const isLate = laterMs >= LASTING_MS && !isState(statement) && !('ms' in statement);
+  return isLate && statement.type !== 'leadsWithout' ? { ...statement, laterMs } : statement;
 }
 
 /** After a commit, an acknowledgement need not repeat where the high watermark is. */

@@ -111,13 +111,15 @@ function stepLines(
   kinds: readonly StepKind[],
   { after, upTo }: { after: FrameIndex; upTo: FrameIndex },
 ): readonly Line[] {
-  // A broker that halts by itself is a fault that nobody has commanded.
+  // A broker that halts by itself is a fault that nobody has commanded, and a setting or a quorum can end an outcome.
   const isListed = ({ kind, frame, rejection, event }: KeyEvent): boolean =>
     frame > after &&
     frame <= upTo &&
     ['produce', 'heartbeats'].includes(rejection?.request ?? 'produce') &&
     (kind !== 'failure' || 'client' in event || event.type === 'ProduceAbandoned') &&
-    (kinds.includes(kind) || 'isHalt' in event);
+    (kinds.includes(kind) ||
+      'isHalt' in event ||
+      ['ConfigChanged', 'QuorumChanged'].includes(event.type));
   const headlines = stepsIn(track.story, after, upTo).flatMap((step) => {
     const keyEvents = keyEventsIn(step, track.partition).filter(isListed);
     if (keyEvents.length === 0) return [];

@@ -1,5 +1,5 @@
 /** What directly produced an outcome, in one statement. It needs no replay of a variation. */
-import { maxBy } from 'es-toolkit';
+import { maxBy, sumBy } from 'es-toolkit';
 import { groupBy } from '#core/group-by';
 import { isOfRecords, type RecordHarm, type Wait } from '#core/harms';
 import { requestOf } from '#core/produce-requests';
@@ -17,6 +17,8 @@ import type { DebriefStatement } from './statement';
 
 /** Each sample replays a few frames, so only the longest intervals of a wait are sampled. */
 const SAMPLES_MAX = 24;
+/** A blocker that held for this share of a wait is told as its only reason. */
+const MOST_OF_THE_TIME = 0.75;
 
 /** The mechanism of an outcome's first harm to records, or of its waits; undefined if none is known. */
 export function mechanismOf(run: TrackHandle, outcome: Outcome): DebriefStatement | undefined {
@@ -90,8 +92,18 @@ function blockerOf(
       return first === undefined ? [] : { frame, ms, states: second ? [first, second] : [first] };
     });
   const alike = [...groupBy(samples, ({ states }) => JSON.stringify(states[0])).values()];
-  const [longest] = maxBy(alike, (some) => some.reduce((sum, { ms }) => sum + ms, 0)) ?? [];
+  const lengthOf = (some: typeof samples): number => sumBy(some, ({ ms }) => ms);
+  const most = maxBy(alike, lengthOf) ?? [];
+  const isPartly = lengthOf(most) < MOST_OF_THE_TIME * lengthOf(samples);
+  const [first] = most;
   return (
-    longest && { type: 'blocked', kind, states: longest.states, frame: longest.frame, partition }
+    first && {
+      type: 'blocked',
+      kind,
+      states: first.states,
+      isPartly,
+      frame: first.frame,
+      partition,
+    }
   );
 }

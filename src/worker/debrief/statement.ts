@@ -37,8 +37,8 @@ export type OutcomeFact = Readonly<
   | { type: 'waitedHarmlessly' }
   /** So many records of the failed writes are in the newest leader's log, and so many of those are committed. */
   | { type: 'storedAnyway'; count: number; committed: number }
-  /** These states held during a wait, or while a write that failed had no outcome. */
-  | { type: 'blocked'; kind: Wait['kind']; states: readonly State[] }
+  /** These states held during a wait, or while a write that failed had no outcome. With `isPartly`, others held at other times. */
+  | { type: 'blocked'; kind: Wait['kind']; states: readonly State[]; isPartly: boolean }
   /** A request gets no response, because `broker` is down. Null if the request was lost in another way. */
   | { type: 'unanswered'; value: RecordValue; broker: BrokerId | null }
   | { type: 'failedWith'; value: RecordValue; error: string }
@@ -66,7 +66,7 @@ function sentenceOf(track: TrackHandle, statement: DebriefStatement): string {
       return t().storedAnyway(statement.count, statement.count === statement.committed);
     case 'blocked': {
       const [first = '', second = null] = statement.states.map((one) => clauseOf(track, one, true));
-      return t().blocked(statement.kind, first, second);
+      return t().blocked(statement.kind, first, second, statement.isPartly);
     }
     case 'unanswered':
       return t().unanswered(record, statement.broker);

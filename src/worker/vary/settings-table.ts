@@ -3,6 +3,7 @@ import type { Command } from '#core/command';
 import type { CommandNumber } from '#core/ids';
 import type { ClusterView } from '#core/view';
 import { eachPartition } from '#engine/partitions/each-partition';
+import { finalScoreboard } from '#engine/partitions/totals';
 import type { TrackHandle } from '#engine/track-handle';
 import { roundedDuration } from '#i18n/words';
 import t from '#texts/trade-offs';
@@ -53,7 +54,12 @@ export const SETTINGS: Readonly<Record<SettingName, Row>> = {
         ...(conflicts && { 'producer.enable.idempotence': 'false' }),
       };
     },
-    tradeOff: (value) => (value === '0' ? t().acksZero : value === '1' ? t().acksOne : t().acksAll),
+    tradeOff(value, _, track) {
+      if (value !== 'all') return value === '0' ? t().acksZero : t().acksOne;
+      const { reordered, duplicated } = finalScoreboard(track);
+      const isOff = clientValuesAtEnd(track, 'producers', 'enable.idempotence').includes('false');
+      return isOff && reordered + duplicated > 0 ? t().withoutIdempotence : t().acksAll;
+    },
   },
   'min.insync.replicas': {
     fields: ['minInsyncReplicas'],

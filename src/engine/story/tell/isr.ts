@@ -114,8 +114,14 @@ export function controllersReasons(track: TrackHandle, keyEvent: KeyEvent): Tell
   const { event, before, after } = keyEvent;
   if (event.type !== 'PartitionChanged') return { happened: [] };
   const { cause, broker } = event;
-  if (!isEqual(before.view.partition.replicas, after.view.partition.replicas))
-    return { happened: [{ type: 'reassigning' }] };
+  const { replicas, adding = [], removing = [] } = after.view.partition;
+  if (!isEqual(before.view.partition.replicas, replicas)) {
+    const isComplete = cause !== 'reassignmentCancelled' && adding.length + removing.length === 0;
+    return { happened: [{ type: 'reassigning', isComplete }] };
+  }
+  // With the setting, the controller's own periodic check has the same cause.
+  if (cause === 'uncleanElection' && after.view.controller?.uncleanLeaderElection === false)
+    return { happened: [{ type: 'requested' }] };
   if (broker === null) return { happened: [] };
   switch (cause) {
     case 'fenced': {

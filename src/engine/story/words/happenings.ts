@@ -79,6 +79,8 @@ export function sentenceOf(track: TrackHandle, fact: Happening): string {
       return t().sessionExpired(fact.broker, roundedDuration(fact.timeoutMs));
     case 'brokerChanged':
       return t()[fact.change](fact.broker);
+    case 'reassigning':
+      return t().reassigning(fact.isComplete);
     case 'elected':
       return t().elected(fact.leader, fact.leaderEpoch, fact.isUnclean);
     case 'electedAs':
@@ -132,7 +134,8 @@ export function sentenceOf(track: TrackHandle, fact: Happening): string {
   }
 }
 
-function writtenClause({ broker, acks, holders, wasDeposed }: LeadsWithout): string {
+function writtenClause({ leader, broker, acks, holders, wasDeposed }: LeadsWithout): string {
   if (wasDeposed && acks !== 'all') return t().byDeposed(broker, acks);
-  return acks === 'all' ? t().byAcksAll(brokersNamed(holders)) : t()[`byAcks${acks}`](broker);
+  if (acks === 'all') return t().byAcksAll(brokersNamed(holders), holders.length);
+  return acks === '1' ? t().byAcks1(broker, broker === leader) : t().byAcks0(broker);
 }

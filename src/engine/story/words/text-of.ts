@@ -1,5 +1,5 @@
 import type { PartitionIndex } from '#core/ids';
-import { capitalized, ended, paragraph } from '#i18n/words';
+import { capitalized, ended, paragraph, roundedDuration } from '#i18n/words';
 import t from '#texts/step-words';
 import type { TrackHandle } from '../../track-handle';
 import type { Fact, Statement } from '../statement';
@@ -36,7 +36,10 @@ export function textOf(track: TrackHandle, statements: readonly Statement[]): st
 }
 
 function wordsOf(track: TrackHandle, statement: Statement): string {
-  if (!isState(statement)) return capitalized(sentenceOf(track, statement));
+  if (!isState(statement)) {
+    const [sentence, { laterMs }] = [capitalized(sentenceOf(track, statement)), statement];
+    return laterMs === undefined ? sentence : t().later(roundedDuration(laterMs), sentence);
+  }
   const clause = clauseOf(track, statement, statement.isPast === true);
   return statement.isPast ? t().earlier(clause) : ended(capitalized(clause));
 }

@@ -57,10 +57,10 @@ export function nodeSentence(
   switch (change) {
     case 'crashed':
       if (broker === undefined) return t().quorumCrashes;
-      // The log is truncated by the next event. A batch is lost whole.
+      // The next events truncate the logs, each at its own offset.
       return lostFrom === null || broker.log.endOffset <= lostFrom
         ? t().crashes(name)
-        : t().crashesAndLoses(name, boundaryAt(broker.log, lostFrom));
+        : t().crashesAndLoses(name);
     case 'paused':
       return t().paused(name);
     case 'resumed':

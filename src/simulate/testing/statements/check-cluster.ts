@@ -206,7 +206,18 @@ export const CLUSTER_CHECKERS = {
       'has asked to shut down': change !== 'shutdown' || did('stopping'),
     };
   },
-  reassigning: (_, { before, now }) => ({
+  requested: (_, { run, now }) => ({
+    'is an election': eventAt(now, 'PartitionChanged')?.cause === 'uncleanElection',
+    'was asked for': run.commands
+      .slice(0, now.commandNumber)
+      .some((one) => one.type === 'electLeader' && one.election === 'unclean'),
+  }),
+  reassigning: ({ isComplete }, { before, now, run }) => ({
+    'has the replicas that were asked for':
+      !isComplete ||
+      run.commands
+        .slice(0, now.commandNumber)
+        .some((one) => one.type === 'reassign' && isEqual(one.replicas, now.registered.replicas)),
     'has other replicas': !isEqual(before.registered.replicas, now.registered.replicas),
   }),
   elected({ leader, leaderEpoch, isUnclean }, { before, now }) {

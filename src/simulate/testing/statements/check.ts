@@ -28,7 +28,7 @@ export function falseClaimsOf(run: Evidence, text: Text, position: number): read
   const own = run.partitions[statement?.partition ?? 0];
   const now = own?.moments[statement?.frame ?? -1];
   if (!statement || !own || !now) return ['is in a frame and a partition of the run'];
-  const { type, frame, isPast = false } = statement;
+  const { type, frame, isPast = false, laterMs } = statement;
   const scene: Scene = {
     ...own,
     run,
@@ -39,10 +39,30 @@ export function falseClaimsOf(run: Evidence, text: Text, position: number): read
     stepFrom: run.steps.findLast(({ fromFrame }) => fromFrame <= frame)?.fromFrame ?? 0,
   };
   const isPresent = type in STATE_CHECKERS && !isPast && position >= (text.dated ?? 0);
+  // A headline that counts over a span of time is listed at that span's start.
+  const [headline = statement] = text.statements;
+  const sinceHeadlineMs =
+    now.nowMs -
+    (own.moments[headline.frame]?.nowMs ?? 0) +
+    (headline.type === 'lost' ? headline.ms : 0);
+  // A debrief gives each line its time, and the reason for a loss is worded as past.
+  const needsTime =
+    text.span === undefined &&
+    !(
+      type in STATE_CHECKERS ||
+      headline.type in STATE_CHECKERS ||
+      'ms' in statement ||
+      type === 'leadsWithout'
+    );
+  const isUndated = needsTime && sinceHeadlineMs >= 1_000;
   const check = CHECKERS[type] as (one: DebriefStatement, scene: Scene) => Claims;
   return Object.entries({
     'is not in the future': frame <= (text.endsAt ?? text.shownAt),
     'is about the frame that is shown': !isPresent || frame === text.shownAt,
+    'says how much later it is':
+      laterMs === undefined
+        ? !isUndated
+        : headline.type in STATE_CHECKERS || laterMs === sinceHeadlineMs,
     ...check(statement, scene),
   }).flatMap(([claim, isTrue]) => (isTrue === true ? [] : claim));
 }
