@@ -121,7 +121,7 @@ test.each([
   [[{ type: 'failLogDir', broker: 3, dir: 0 }], 'A log directory is still faulty'],
   [
     [...each('pause', 1), wait(500), ...each('resume', 1)],
-    'The leader was down or paused for 500 ms',
+    'The leader was down, paused or still starting for 500 ms',
   ],
   [
     [...each('pause', 3), produce('a'), wait(3_000), ...each('resume', 3), wait(100)],
@@ -144,7 +144,7 @@ test.each<[RunFile, RegExp]>([
   ],
   [
     { commands: [...each('crash', 1), ...each('start', 1), wait(20_000)] },
-    /The leader was down or paused for 9 s/,
+    /The leader was down, paused or still starting for 9 s/,
   ],
   [
     {

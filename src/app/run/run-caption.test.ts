@@ -146,7 +146,7 @@ test.each([2, 5] as const)(
       'Broker 1 is the leader, and every replica is in the ISR.',
     );
     const later = seen.slice(position + 1).map(({ text }) => text);
-    expect(later).toContainEqual(expect.stringMatching(/^The high watermark stalls/));
+    expect(later).toContainEqual(expect.stringMatching(/^The high watermark has stalled/));
   },
 );
 

@@ -216,6 +216,8 @@ function isOldNews(keyEvent: KeyEvent, newest: StoryEntry | undefined, memory: M
   const isInNewest = newest?.keyEvents.some((each) => isRepeat(each, keyEvent)) === true;
   if (keyEvent.kind === 'proposal') return isInNewest && newest.main.rejection !== undefined;
   const { event } = keyEvent;
+  if (event.type === 'ReassignmentAnswered' && event.error === null)
+    return newest?.keyEvents.some(({ kind }) => kind === 'reassignment') === true;
   if (event.type === 'RecordFailed' || ('request' in event && !isClientRequest(event.request)))
     return false;
   return (

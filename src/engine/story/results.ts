@@ -37,6 +37,7 @@ export function resultIn(event: SimulationEvent, given: ClusterView, frame: numb
       return own(!given.capabilities.network);
     case 'ClientAnswered':
     case 'DeleteRecordsAnswered':
+    case 'ReassignmentAnswered':
     case 'RecordsRead':
     case 'IsrUnchanged':
     case 'ProducerOpened':

@@ -61,7 +61,7 @@ type WatermarkHappening =
   | Is<'advanced', { highWatermark: Offset }>
   /** Each of these brokers, which are the controller's ISR or the leader's, has the records that were just committed. */
   | Is<'replicated', { isr: Brokers; values: Values }>
-  /** `values` has the record at the high watermark, or nothing if an earlier leader had committed that offset. */
+  /** `values` has the record at the high watermark, or nothing if an earlier leader may have committed it. */
   | Is<'stalled', { highWatermark: Offset; values: Values }>;
 
 type IsrHappening =

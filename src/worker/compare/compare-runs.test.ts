@@ -57,7 +57,7 @@ describe('four records that only the leader had', () => {
     expect(harm).toEqual(['4 records were lost with acks=1, against 0 with acks=all.']);
     expect(price).toEqual([
       expect.stringMatching(/^The price is that writes paused for [\d.]+ s with acks=all, but not/),
-      'With acks=all, each write waits for the slowest in-sync replica.',
+      'With acks=all, a write waits until a leader has committed it.',
     ]);
   });
 

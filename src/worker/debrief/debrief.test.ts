@@ -106,7 +106,7 @@ describe('overlapping faults', () => {
     const track = await sandbox(...[2, 3, 2, 3, 2].flatMap(blip), crash(1), wait(12_000));
     expect(read(track, PAUSE)).toMatchObject({
       causes: ['Broker 1 crashes.'],
-      notes: ['Only the 4 most likely of 6 faults were tried in every combination.'],
+      notes: ['The search for causes was limited: it combined only the 4 most likely of 6 faults.'],
     });
   });
 
@@ -178,7 +178,7 @@ describe('a loss', () => {
     expect([track.rows.kinds[frame], place]).toEqual(['RecordsLost', { broker: 1, offset: 4 }]);
     expect(await remedy()).toMatchObject({
       effect: expect.stringMatching(/^1 record was lost with acks=1.*, against 0 with acks=all\.$/),
-      price: expect.stringContaining('each write waits for the slowest in-sync replica') as string,
+      price: expect.stringContaining('a write waits until a leader has committed it') as string,
     });
   });
 

@@ -54,8 +54,12 @@ function choiceOf({ event, before, after }: KeyEvent): readonly Happening[] {
   const { committed, lastLeader } = before.history;
   const isIncomplete =
     leader.log.endOffset < Math.min(committed.end, lastLeader?.log.endOffset ?? Infinity);
-  const choice: Happening = { type: 'electedAs', how };
-  return isIncomplete ? [choice, { type: 'electedIncomplete', leader: leader.brokerId }] : [choice];
+  // The change that completes a reassignment can add a broker to the ISR and elect it.
+  const isNewMember = how === 'isr' && !before.view.partition.isr.includes(leader.brokerId);
+  const choice: readonly Happening[] = isNewMember ? [] : [{ type: 'electedAs', how }];
+  return isIncomplete
+    ? [...choice, { type: 'electedIncomplete', leader: leader.brokerId }]
+    : choice;
 }
 
 export const tellTwoLeaders: Teller = () => ({

@@ -1,7 +1,8 @@
 /** Commits, stalls, long waits and results. */
 import { openWaits } from '#core/harms';
 import type { BrokerId, Offset } from '#core/ids';
-import { emptyLog, firstDifference, recordsBetween } from '#core/log';
+import type { Situation } from '#core/invariant';
+import { batchAt, emptyLog, firstDifference, recordsBetween } from '#core/log';
 import { brokerOf, type ClusterView } from '#core/view';
 import { commitBlockers, present, readBlockers, writeBlockers } from '../blockers';
 import { requestHindrance } from '../hindrances';
@@ -57,21 +58,28 @@ export const tellResult: Teller = (_, keyEvent) => {
 };
 
 export const tellStall: Teller = (_, { after }) => {
-  const { highWatermark } = after.view.partition;
-  // A new leader's watermark can be behind what its predecessor had committed.
-  const isCommitted = highWatermark < after.history.committed.end;
-  const values = isCommitted ? [] : leadersValues(after.view, highWatermark, highWatermark + 1);
+  const { leader, leaderEpoch, highWatermark } = after.view.partition;
+  // An earlier leader may have committed the next record, even after this one was elected.
+  const log = brokerOf(after.view, leader)?.log ?? emptyLog();
+  const isOwn =
+    highWatermark >= after.history.committed.end &&
+    batchAt(log, highWatermark)?.leaderEpoch === leaderEpoch;
+  const values = isOwn ? leadersValues(after.view, highWatermark, highWatermark + 1) : [];
   return {
     happened: [{ type: 'stalled', highWatermark, values }],
-    statesIn: ({ view, history: { harms, committed } }) =>
-      present(
-        ...commitBlockers(view),
-        harms.acknowledgedEnd > Math.max(committed.end, view.partition.highWatermark) && {
-          type: 'writtenUncommitted',
-        },
-      ),
+    statesIn: (now) =>
+      present(...commitBlockers(now.view), hasWrittenTail(now) && { type: 'writtenUncommitted' }),
   };
 };
+
+/** Whether the newest record that a simulated producer counts as written is the leader's own, and not committed. */
+function hasWrittenTail({ view, history: { harms, committed } }: Situation): boolean {
+  const { leader, leaderEpoch, highWatermark } = view.partition;
+  const { acknowledgedEnd: end } = harms;
+  if (end <= Math.max(committed.end, highWatermark)) return false;
+  const batch = batchAt(brokerOf(view, leader)?.log ?? emptyLog(), end - 1);
+  return batch?.record !== undefined && batch.leaderEpoch === leaderEpoch;
+}
 
 export const tellWait: Teller = (_, { key, partition }) => {
   const kind = key === 'stuck' ? 'stuck' : 'paused';

@@ -63,7 +63,7 @@ export function sentenceOf(track: TrackHandle, fact: Happening): string {
     }
     case 'stalled':
       return fact.values.length === 0
-        ? t().stalledBehind(fact.highWatermark)
+        ? t().stalledAt(fact.highWatermark)
         : t().stalled(fact.highWatermark, records);
     case 'proposed':
       return t().proposed(fact.leader, fact.change, who);

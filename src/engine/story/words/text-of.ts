@@ -25,6 +25,7 @@ export function textOf(track: TrackHandle, statements: readonly Statement[]): st
   const sentences = statements.map((statement) => {
     const sentence = wordsOf(track, statement);
     const { type, partition } = statement;
+    if (type === 'elsewhere' || type === 'alsoTroubled') named = null;
     const isOffline = type === 'absent' && statement.how === 'offline';
     const name = names[partition ?? -1];
     if (name === undefined || partition === named || (UNNAMED.includes(type) && !isOffline))

@@ -57,7 +57,7 @@ describe('sentenceOf what is heard between brokers', () => {
     ],
     [
       { type: 'FetchFailed', broker: 2, leader: 1, error: 'CONNECTION_LOST', retryMs: 1000 },
-      'Broker 2’s fetch from broker 1 gets no response. The follower will retry in 1 s.',
+      'Broker 2’s fetch from broker 1 gets no response. The follower schedules a retry in 1 s.',
     ],
     [
       { type: 'FetchFailed', broker: 2, leader: 1, error: 'FENCED_LEADER_EPOCH', retryMs: null },
@@ -127,11 +127,11 @@ describe('sentenceOf what is heard between brokers', () => {
         error: 'DUPLICATE_BROKER_REGISTRATION',
         retryMs: 2000,
       },
-      'The controller rejects broker 1’s registration. The session of its previous incarnation has not expired. The broker will retry in 2 s.',
+      'The controller rejects broker 1’s registration. The session of its previous incarnation has not expired. The broker schedules a retry in 2 s.',
     ],
     [
       { type: 'NodeChanged', node: 1, change: 'crashed', lostFrom: 0 },
-      'Broker 1 crashes and loses its unflushed records, starting at offset 0.',
+      'Broker 1 crashes and loses its unflushed records.',
     ],
     [
       { type: 'NodeChanged', node: 'controller', change: 'started', lostFrom: null },

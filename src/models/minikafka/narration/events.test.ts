@@ -48,7 +48,7 @@ describe('sentenceOf the other events', () => {
     const read = (offset: number): Command => ({ type: 'read', offset, max: 10 });
     const run = [produce('1', 'a', 'b'), FETCH];
     expect(narrate(CONFIG, ...run, read(0))).toEqual([
-      'A consumer reads “a”, “b” from broker 1, starting at offset 0.',
+      'A consumer reads “a”, “b” from broker 1. It starts at offset 0.',
     ]);
     expect(narrate(CONFIG, ...run, read(2))).toEqual([
       'A consumer reads from offset 2 and gets no records. The readable log ends at offset 2.',

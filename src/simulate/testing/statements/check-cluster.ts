@@ -100,11 +100,7 @@ export const CLUSTER_CHECKERS = {
       'is the leader’s high watermark': leader?.highWatermark === highWatermark,
       'has records to commit': isStalled(now),
       ...(values.length === 0
-        ? {
-            'was higher before': commits.some(
-              ({ frame, end }) => frame <= now.frame && end > highWatermark,
-            ),
-          }
+        ? {}
         : {
             'is the next record': isEqual(
               valuesIn(leader?.log, highWatermark, highWatermark + 1),

@@ -90,10 +90,13 @@ export const OUTCOME_CHECKERS: Checkers<OutcomeFact> = {
           writes.flatMap(({ written, failed }) => (written ?? failed)?.nowMs ?? []),
           scene,
         ).length,
-      'had a write to wait for': writes.some(
-        ({ begun, written, failed }) =>
-          begun.nowMs <= toMs && ((written ?? failed)?.nowMs ?? toMs) > fromMs,
-      ),
+      // A record that waits for metadata has no event yet.
+      'had a write to wait for':
+        (isOpen && now.view.clients?.producers.some(({ pending }) => pending > 0) === true) ||
+        writes.some(
+          ({ begun, written, failed }) =>
+            begun.nowMs <= toMs && ((written ?? failed)?.nowMs ?? toMs) > fromMs,
+        ),
       ...(isPartial
         ? { 'had writes that succeeded': gaps.length > 1 }
         : { 'had no acknowledgement for so long': sum(longest) >= ms }),

@@ -54,12 +54,16 @@ function lacksQuorum(scene: Scene): boolean {
 
 /** Whether a write has begun without success, and none of its kind has been acknowledged for a second. */
 function haveWritesWaited({ writes, now }: Scene): boolean {
-  const hasWaited = (some: readonly Write[]): boolean =>
-    some.some(({ begun, written }) => isBy(begun, now) && !isBy(written, now)) &&
+  // A record that waits for metadata has no event yet.
+  const hasUnsent = now.view.clients?.producers.some(({ pending }) => pending > 0) === true;
+  const hasWaited = (some: readonly Write[], isOpen = false): boolean =>
+    (isOpen || some.some(({ begun, written }) => isBy(begun, now) && !isBy(written, now))) &&
     !some.some(({ written }) => isBy(written, now) && (written?.nowMs ?? 0) > now.nowMs - 1_000);
   return (
-    hasWaited(writes.filter(({ client }) => client !== undefined)) ||
-    hasWaited(writes.filter(({ client, acks }) => client === undefined && acks !== '0'))
+    hasWaited(
+      writes.filter(({ client }) => client !== undefined),
+      hasUnsent,
+    ) || hasWaited(writes.filter(({ client, acks }) => client === undefined && acks !== '0'))
   );
 }
 

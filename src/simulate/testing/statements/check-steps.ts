@@ -20,6 +20,7 @@ const ACTORS = [
   'exception',
   'command',
   'proposed',
+  'lostValues',
   'name',
 ];
 
@@ -48,7 +49,9 @@ function isRepeat(one: Moment, other: Moment, what: string): boolean {
 /** A producer's attempt and a hand-made request have different events for one rejection. */
 function isAlike(one: Moment, other: Moment): boolean {
   const kindOf = (at: Moment) => {
-    const type = at.event.type === 'RecordRetried' ? 'ProduceRejected' : at.event.type;
+    const type = at.event.type
+      .replace('RecordRetried', 'ProduceRejected')
+      .replace('RecordAcknowledged', 'ProduceAcknowledged');
     const fenced = fencedAt(at);
     return fenced?.sender === null ? `fenced ${fenced.request}` : `${type} ${errorAt(at)}`;
   };

@@ -25,11 +25,34 @@ export interface Evidence {
 
 export function evidenceOf(run: TrackHandle, steps: Evidence['steps']): Evidence {
   const names = run.partitionNames.length === 0 ? [undefined] : run.partitionNames;
+  const all = names.map((_, index) =>
+    momentsOf(run.inPartition(index).frames({ from: 0, to: run.frameCount })),
+  );
+  const topicOf = (name = '') => name.replace(/-\d+$/, '');
   const partitions = names.map((name, index) => {
-    const moments = momentsOf(run.inPartition(index).frames({ from: 0, to: run.frameCount }));
+    const siblings = all.filter((_, other) => topicOf(names[other]) === topicOf(name));
+    const moments = withTopicsMinIsr(all[index] ?? [], siblings);
     return { name, moments, writes: writesOf(moments), commits: commitsOf(moments) };
   });
   return { commands: run.commands, partitions, steps };
+}
+
+/** The change of a topic's setting is an event of only one of its partitions. */
+function withTopicsMinIsr(
+  own: readonly Moment[],
+  siblings: readonly (readonly Moment[])[],
+): readonly Moment[] {
+  let minIsr = own[0]?.minIsr ?? 0;
+  return own.map((moment, frame) => {
+    const changed = siblings.find(
+      (one) =>
+        one[frame]?.event.type === 'ConfigChanged' &&
+        one[frame].event.node === 'controller' &&
+        one[frame].event.name === 'min.insync.replicas',
+    );
+    minIsr = changed?.[frame]?.minIsr ?? minIsr;
+    return { ...moment, minIsr };
+  });
 }
 
 /** One text, as a reader gets it. */

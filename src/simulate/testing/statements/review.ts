@@ -103,8 +103,11 @@ function resultFrom(at: Moment, moments: readonly Moment[]): number | null {
     case 'ProduceAcknowledged':
     case 'ProduceRejected':
     case 'ProduceFailed':
-    case 'ProduceAbandoned':
       return event.request >= 0 ? frame : null;
+    // The fault that loses a request with acks=0 is told with that loss.
+    case 'ProduceAbandoned':
+      if (event.request < 0) return null;
+      return event.lostValues ? moments.findIndex(({ nowMs }) => nowMs === at.nowMs) : frame;
     case 'RecordAcknowledged':
     case 'RecordFailed':
       return view.clients?.producers.find(({ name }) => name === event.client)?.intervalMs === 0

@@ -24,8 +24,8 @@ export const unchangedOnPurpose = {
 export const golden = `
   0   0  t=100000  orders-0  L1 e0/0  ISR {1,2,3}     HW 0  LEO 1:0 2:0 3:0 4:0  Broker 1 is the leader in epoch 0. All 3 replicas are empty and in the ISR.
   1   1  t=100000  orders-0  L1 e0/0  ISR {1,2,3}     HW 0  LEO 1:0 2:0 3:0 4:0  Broker 2 crashes.
-  2   1  t=100000  orders-1  L2 e0/0  ISR {2,3,4}     HW 0  LEO 1:0 2:0 3:0 4:0  Broker 3’s fetch from broker 2 gets no response. The follower will retry in 1 s.
-  3   1  t=100000  orders-1  L2 e0/0  ISR {2,3,4}     HW 0  LEO 1:0 2:0 3:0 4:0  Broker 4’s fetch from broker 2 gets no response. The follower will retry in 1 s.
+  2   1  t=100000  orders-1  L2 e0/0  ISR {2,3,4}     HW 0  LEO 1:0 2:0 3:0 4:0  Broker 3’s fetch from broker 2 gets no response. The follower schedules a retry in 1 s.
+  3   1  t=100000  orders-1  L2 e0/0  ISR {2,3,4}     HW 0  LEO 1:0 2:0 3:0 4:0  Broker 4’s fetch from broker 2 gets no response. The follower schedules a retry in 1 s.
   4   2  t=104000  orders-0  L1 e0/0  ISR {1,2,3}     HW 0  LEO 1:0 2:0 3:0 4:0  4 s pass.
   5   3  t=104000  orders-2  L3 e0/0  ISR {1,3,4}     HW 0  LEO 1:0 2:0 3:0 4:0  The producer queues “a”.
   6   4  t=104005  orders-2  L3 e0/0  ISR {1,3,4}     HW 0  LEO 1:0 2:0 3:0 4:0  The producer sends “a” to broker 3 with acks=all.
