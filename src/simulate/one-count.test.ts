@@ -43,7 +43,7 @@ async function walked(...walk: Parameters<typeof harmfulWalk>) {
 }
 
 const namesIn = (text: string) => [...text.matchAll(/“(.*?)”/g)].map(([, name]) => name);
-const countIn = (headline: string) => 1 + Number(/and (\d+) more/.exec(headline)?.[1] ?? 0);
+const countIn = (headline: string) => Number(/^(\d+) records/.exec(headline)?.[1] ?? 1);
 
 /** The line has the number of these records, and names all of them or else one. */
 function expectLine(sentences: readonly string[], words: RegExp, records: readonly unknown[]) {

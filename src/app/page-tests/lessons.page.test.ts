@@ -202,11 +202,11 @@ test('a lost record’s notice opens its debrief, which finds the causes', async
   await click('caption-alert');
   await expectText(
     'debrief',
-    /“c” was acknowledged and then lost.*because acks=1.*Cause Broker 1 crashes/s,
+    /“c” was acknowledged and then lost.*acks=1.*Cause Broker 1 crashes/s,
   );
   await expectText(
     'debrief',
-    /^[^.]*lost[^.]*\.\s*“c” was lost, because acks=1 [^.]*broker 1 crashed\.\s*.*Step by step/s,
+    /^[^.]*lost[^.]*\.\s*Broker 2 took over without “c”, [^.]*acks=1[^.]*\.\s*.*Step by step/s,
   );
   expect((await find('debrief')).querySelector('details')).not.toHaveAttribute('open');
 });

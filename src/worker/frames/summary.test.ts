@@ -100,7 +100,7 @@ test.each<[Command[], RegExp]>([
   [[crash(1)], /^Broker 1 crashes/],
   [
     [produce('1', 'a'), wait(100), { type: 'crash', node: 1, keep: 0 }],
-    /^Broker 1 crashes.* Broker 1’s log is truncated/,
+    /^Broker 1 crashes.* Broker 1 loses “a” from its log/,
   ],
   [
     [{ type: 'setLink', from: 3, to: 1, state: 'open', delayMs: 5_000 }, wait(2_000), wait(0)],
@@ -108,28 +108,25 @@ test.each<[Command[], RegExp]>([
   ],
   [
     [crash(1), wait(11_000)],
-    /^Broker 2 leads, and broker 1 is out of the ISR\. Broker 1 is down\.$/,
+    /^Broker 2 is the leader, and broker 1 is out of the ISR\. Broker 1 is down\.$/,
   ],
-  [[wait(1_000)], /^Broker 1 leads, and every replica is in the ISR\.$/],
-  [
-    [crash(1), wait(2_000), wait(1_000)],
-    /^Broker 1 is down, but it is still the registered leader\.$/,
-  ],
-  [[crash(3), wait(2_000), wait(0)], /^Broker 3 is down, but still in the ISR\.$/],
+  [[wait(1_000)], /^Broker 1 is the leader, and every replica is in the ISR\.$/],
+  [[crash(1), wait(2_000), wait(1_000)], /^The registered leader, broker 1, is down\.$/],
+  [[crash(3), wait(2_000), wait(0)], /^Broker 3 is down\. Broker 3 is still in the ISR\.$/],
   [
     [crash(3), { type: 'pause', node: 2 }, wait(2_000), wait(0)],
-    /^Broker 2 is paused, but still in the ISR\. Broker 3 is down\.$/,
+    /^Broker 2 is paused\. Broker 2 is still in the ISR\. Broker 3 is down\.$/,
   ],
   [
     [crash(3), wait(12_000), wait(1_000)],
-    /^Broker 1 leads, and broker 3 is out of the ISR\. Broker 3 is down/,
+    /^Broker 1 is the leader, and broker 3 is out of the ISR\. Broker 3 is down/,
   ],
   [
     [crash(2), crash(3), wait(12_000), wait(1_000)],
     /^The ISR \{1\} is smaller than min.insync.replicas/,
   ],
   [[crash(1), crash(2), crash(3), wait(12_000), wait(1_000)], /^The partition has no leader/],
-  [[SLOW_DISK, produce('1', 'a'), wait(2_000), wait(2_000)], /^Broker 3 is not keeping up/],
+  [[SLOW_DISK, produce('1', 'a'), wait(2_000), wait(2_000)], /^Broker 3 is behind the leader/],
 ])('after %j, the headline matches %s', (commands, expected) => {
   const track = trackOf(configOf({ minIsr: 2 }), [wait(1_000), ...commands]);
   expect(captionAt(track, track.frameCount - 1).text).toMatch(expected);
@@ -139,10 +136,10 @@ test('a headline leaves out an ISR that has changed again', () => {
   const commands: Command[] = [crash(1), wait(11_000), { type: 'start', node: 1 }, wait(9_000)];
   const track = trackOf(configOf({ minIsr: 2 }), commands);
   expect(captionOfStretch(track, { from: 0, to: track.lastFrameOf(2) + 1 }).text).toContain(
-    'The ISR is now {2, 3}',
+    'The ISR is {2, 3}',
   );
   expect(captionOfStretch(track, { from: 0, to: track.frameCount }).text).toMatch(
-    /^Broker 2 is elected leader in epoch 1\. Broker 2 leads, and every replica is in the ISR\.$/,
+    /^Broker 2 is elected leader in epoch 1\.[^{]* The ISR is \{1, 2, 3\}\.$/,
   );
 });
 
@@ -153,7 +150,7 @@ test('the state of a cluster names the partitions without writes', () => {
     lesson.steps.map(({ command }) => command),
   );
   expect(clusterStateAt(track, 30).text).toMatch(
-    /^orders-1: Writes are waiting, because the leader, broker 2, is down\./,
+    /^orders-0: Writes are going without .* Broker 2 is down\. .* affects orders-1\.$/,
   );
 });
 
@@ -182,7 +179,7 @@ test('the caption of an outage says that messages wait, unlike that of a dropped
 test('after an election, the caption says that the producer still waits for the old leader', () => {
   const track = trackOf(busyKafka(2_000), [wait(5_000), { type: 'pause', node: 1 }, wait(20_000)]);
   expect(captionAt(track, track.frameCount - 1).text).toBe(
-    'Writes are waiting, because the producer is still waiting for the old leader, broker 1.',
+    'Writes are going without an acknowledgement. The producer is still waiting for a response from broker 1. Broker 1 is paused.',
   );
 });
 
@@ -197,5 +194,8 @@ test('while two brokers think that they lead, every caption between the steps sa
   );
   const states = captions.filter(({ step }) => step === undefined);
   expect(states.length).toBeGreaterThan(3);
-  for (const { text } of states) expect(text).toMatch(/^Brokers 1 and 2 each think that they lead/);
+  for (const { text } of states)
+    expect(text).toMatch(
+      /Broker 1 is still acting as leader, although the registered leader is broker 2/,
+    );
 });
