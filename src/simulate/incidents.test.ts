@@ -29,6 +29,14 @@ test.each([
     { type: 'requestWaitsFor', brokers: [3] },
   ],
   ['an operator asks a controller that is down', { event: { kind: 'ElectLeaders' } }],
+  [
+    'every broker crashes, and the first to return is no longer eligible',
+    { event: { cause: 'registered', broker: 2 } },
+  ],
+  [
+    'every broker crashes, and the first to return is no longer eligible',
+    { event: { change: 'unregistered' } },
+  ],
 ])('when %s, a text states %j', (name, statement) => {
   const stated = narrationOf(runOf(name)).flatMap(({ statements }) => statements);
   expect(stated.some((one) => isMatch(one, statement))).toBe(true);
@@ -64,4 +72,8 @@ test('a restart that completes a repair is a cause by itself, without the fault 
 test('the acknowledgements of other producers do not split one producer’s wait', () => {
   const { headline } = read(runOf('three producers write to a deposed leader'), { kind: 'paused' });
   expect(headline).toBe('Some writes succeeded, but others waited for 30 s in all.');
+});
+
+test('a rejected promotion stays rejected in the replays that look for causes', () => {
+  expect(read(runOf('MiniKafka rejects a promotion'), { kind: 'paused' }).causes).toEqual([]);
 });

@@ -58,7 +58,8 @@ export function deposedIn(view: ClusterView): States {
 export function belowMinIsrIn(view: ClusterView): State | null {
   const { isr } = view.partition;
   const min = view.settings.minInsyncReplicas;
-  return isr.length < effectiveMinIsrOf(view) ? { type: 'belowMinIsr', isr, min } : null;
+  const isBelow = isr.length > 0 && isr.length < effectiveMinIsrOf(view);
+  return isBelow ? { type: 'belowMinIsr', isr, min } : null;
 }
 
 function minIsrBlockers(view: ClusterView, leader: BrokerId): States {

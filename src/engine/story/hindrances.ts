@@ -90,12 +90,14 @@ function slowDisk(view: ClusterView, id: BrokerId): Hindrance | null {
   return delayMs > 0 ? { type: 'diskFault', brokers: [id], isSlow: true } : null;
 }
 
-/** A fetch is always under way, so it counts only once the leader has had none for a while. */
+/** A fetch is always under way, so it counts only once the leader has had none for a while, and no message is in flight. */
 function isUnanswered(view: ClusterView, follower: BrokerView, leader: BrokerId): boolean {
   const { parked = [] } = brokerOf(view, leader)?.internals ?? {};
+  const ends: readonly EndPoint[] = [follower.brokerId, leader];
   return (
     follower.internals?.awaitsFetchResponse === true &&
     !parked.some((fetch) => fetch.follower === follower.brokerId) &&
+    !view.messages.some(({ from, to }) => ends.includes(from) && ends.includes(to)) &&
     view.nowMs - (follower.lastFetchMs ?? 0) >= LASTING_MS
   );
 }

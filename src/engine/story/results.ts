@@ -1,3 +1,4 @@
+import { isEqual } from 'es-toolkit';
 import type { SimulationEvent } from '#core/event';
 import type { ClusterView } from '#core/view';
 import { requestHindrance } from './hindrances';
@@ -29,6 +30,16 @@ export function resultIn(event: SimulationEvent, given: ClusterView, frame: numb
     // No event tells of a request that gets nowhere.
     case 'MessageChanged':
       return own(event.change === 'sent' && requestHindrance(given, event.to) !== null);
+    case 'BrokerRegistrationChanged':
+      return own(event.change === 'unregistered');
+    // While a partition has no leader, a broker that restarts after a crash loses its eligibility.
+    case 'PartitionChanged':
+      return own(
+        event.cause === 'registered' &&
+          event.before?.leader === null &&
+          event.after.leader === null &&
+          !isEqual(event.before.elr, event.after.elr),
+      );
     case 'RunEnded':
       return own(!event.met);
     // Without a network, a command makes each fetch, and nothing else happens while a write waits.

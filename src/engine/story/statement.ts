@@ -102,7 +102,7 @@ type RecordHappening =
   | Is<'truncated', { broker: BrokerId; values: Values; isByFault: boolean }>
   /** With `isByEpoch`, the leader's response named the offset. Otherwise the leader's log ended there. */
   | Is<'diverged', { leader: BrokerId; offset: Offset; isByEpoch: boolean }>
-  /** `count` records have been lost in the `ms` up to this frame, of which `value` is the first. */
+  /** `count` records have been lost in the `ms` up to this frame, of which `value` is the first, or the first that was acknowledged. */
   | Is<'lost', { value: RecordValue; count: number; isAcknowledged: boolean; ms: Ms }>
   /** With acks=0, a record is lost that no broker ever appended. */
   | Is<'neverStored', { value: RecordValue }>

@@ -40,7 +40,17 @@ export function statementOfOutcome(run: TrackHandle, outcome: Outcome): DebriefS
   const isOnlySent =
     kind === 'lost' && harms.some((one) => isOfRecords(one) && !one.isAcknowledged);
   const harm = isOnlySent ? 'sentAndLost' : hasUnknown(run, outcome) ? 'unknown' : kind;
-  return { type: 'harmed', harm, value: records[0] ?? null, count: records.length, ...place };
+  // The mechanism is that of the first acknowledged record, so the headline names the same one.
+  const named = harms
+    .filter(isOfRecords)
+    .find(({ isAcknowledged }) => isOnlySent && isAcknowledged);
+  return {
+    type: 'harmed',
+    harm,
+    value: (named?.values ?? records)[0] ?? null,
+    count: records.length,
+    ...place,
+  };
 }
 
 /** Merges the spans that overlap. `spans` must be sorted by their start. */

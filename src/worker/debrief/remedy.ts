@@ -14,6 +14,7 @@ import { eachPartition } from '#engine/partitions/each-partition';
 import type { TimelineModel } from '#engine/timeline-model';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
+import t from '#texts/debrief-outcomes';
 import { compareRuns, type RunComparison } from '../compare/compare-runs';
 import { withLastPause } from '../compare/last-pause';
 import { namesBySetting } from '../compare/run-names';
@@ -149,5 +150,7 @@ export function remedyOf(run: TrackHandle, outcome: Outcome, { setting, replay }
     namesBySetting(tracks, changes),
     run.partitionNames,
   );
-  return { label, changes, effect: paragraph(harm), price: paragraph(price) };
+  const isOneOfSeveral = outcomesOf(run).filter(({ kind }) => kind === outcome.kind).length > 1;
+  const scope = isOneOfSeveral ? [t().wholeRun] : [];
+  return { label, changes, effect: paragraph([...harm, ...scope]), price: paragraph(price) };
 }

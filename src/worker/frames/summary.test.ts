@@ -150,7 +150,7 @@ test('the state of a cluster names the partitions without writes', () => {
     lesson.steps.map(({ command }) => command),
   );
   expect(clusterStateAt(track, 30).text).toMatch(
-    /^orders-0: Writes are going without .* Broker 2 is down\. .* affects orders-1\.$/,
+    /^orders-0: Writes are not being .* Broker 2 is down\. .* affects orders-1\.$/,
   );
 });
 
@@ -179,7 +179,7 @@ test('the caption of an outage says that messages wait, unlike that of a dropped
 test('after an election, the caption says that the producer still waits for the old leader', () => {
   const track = trackOf(busyKafka(2_000), [wait(5_000), { type: 'pause', node: 1 }, wait(20_000)]);
   expect(captionAt(track, track.frameCount - 1).text).toBe(
-    'Writes are going without an acknowledgement. The producer is still waiting for a response from broker 1. Broker 1 is paused.',
+    'Writes are not being acknowledged. The producer is still waiting for a response from broker 1. Broker 1 is paused.',
   );
 });
 

@@ -26,7 +26,7 @@ export function startMsOf(track: TrackHandle, position: number): Ms {
 /** Whether the model carried a command out. */
 export function wasApplied({ rows, commandStarts }: TrackHandle, position: number): boolean {
   const kind = rows.kinds[commandStarts[position + 1] ?? -1];
-  return kind !== 'CommandNotApplicable' && kind !== 'CommandRejected';
+  return !['CommandNotApplicable', 'CommandRejected', 'PromotionRejected'].includes(kind ?? '');
 }
 
 /**

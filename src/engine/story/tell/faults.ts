@@ -1,7 +1,7 @@
 /** Faults, repairs and settings: the model's own sentence, and then where the brokers that it names stand. */
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
-import type { ClusterView } from '#core/view';
+import { brokerOf, type ClusterView } from '#core/view';
 import { belowMinIsrIn, present } from '../blockers';
 import { sessionHindrance } from '../hindrances';
 import type { State } from '../statement';
@@ -21,7 +21,9 @@ export const tellFault: Teller = (_, keyEvent) => ({
     const { kind, event } = keyEvent;
     const { leader, isr } = view.partition;
     const named = brokersIn(event, view);
-    if (view.controller === null || named.length === 0) return [];
+    const isOfOtherDir =
+      'dir' in event && named.some((id) => (brokerOf(view, id)?.logDir ?? 0) !== event.dir);
+    if (view.controller === null || named.length === 0 || isOfOtherDir) return [];
     if (leader === null) return [{ type: 'noLeader' }];
     const members = named.filter((id) => id !== leader && isr.includes(id));
     const outsiders = named.filter((id) => !isr.includes(id));

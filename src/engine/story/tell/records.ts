@@ -36,7 +36,6 @@ export const tellTruncation: Teller = (track, keyEvent) => {
 export const tellLoss: Teller = (track, keyEvent) => {
   const { harm, count, frame } = keyEvent;
   if (harm === undefined) return tellEvent(track, keyEvent);
-  const { values } = harm;
   const { frame: last = frame } = keyEvent.last ?? {};
   const { ended } = track.frame(last).after.history.harms;
   const losses = slice(ended, keyEvent.before.history.harms.ended.size)
@@ -49,7 +48,14 @@ export const tellLoss: Teller = (track, keyEvent) => {
   const place = { frame: last, partition: keyEvent.partition };
   return {
     happened: [
-      { type: 'lost', value: values[0] ?? null, count, isAcknowledged, ms, ...place },
+      {
+        type: 'lost',
+        value: (isAcknowledged ? harm : worst).values[0] ?? null,
+        count,
+        isAcknowledged,
+        ms,
+        ...place,
+      },
       ...(worst === harm
         ? mechanismOfLoss(track, harm, frame)
         : stated(mechanismOfLoss(track, worst, last), place)),

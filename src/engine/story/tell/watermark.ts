@@ -35,7 +35,11 @@ export const tellAdvance: Teller = (_, keyEvent) => {
     (ids) => ids.length > 0 && hasAll(ids),
   );
   // Under older rules, the watermark can pass a member of the ISR, which the model's own sentence explains.
-  if (isr === undefined || values.length === 0) return { happened: [ownEvent(keyEvent)] };
+  // So does its wait for a follower that is about to join.
+  const hasWaitedForMore =
+    isr?.length === 1 && (brokerOf(view, leader)?.internals?.maximalIsr.length ?? 0) > 1;
+  if (isr === undefined || values.length === 0 || hasWaitedForMore)
+    return { happened: [ownEvent(keyEvent)] };
   return {
     happened: [
       kind === 'commit'

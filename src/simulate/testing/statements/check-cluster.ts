@@ -87,6 +87,8 @@ export const CLUSTER_CHECKERS = {
       'is the ISR': [now.registered.isr, now.roles[`${broker}`]?.isr ?? []].some((one) =>
         isSameSet(one, isr),
       ),
+      'counts no other replica if it is alone':
+        isr.length > 1 || (replicaOf(now, broker ?? null)?.internals?.maximalIsr.length ?? 1) === 1,
       'has the leader if it is alone': isr.length > 1 || isr[0] === broker,
       'have these records': each(isr, (id) =>
         isEqual(valuesIn(replicaOf(now, id)?.log, from, to), values),

@@ -162,7 +162,9 @@ export const STATE_CHECKERS: Checkers<State> = {
       stopped: role?.hasStoppedFetching,
       unaware: (role?.leaderEpoch ?? -1) < now.registered.leaderEpoch,
       throttled: now.view.throttle !== undefined && !now.registered.isr.includes(broker),
-      unanswered: replicaOf(now, broker)?.internals?.awaitsFetchResponse,
+      unanswered:
+        replicaOf(now, broker)?.internals?.awaitsFetchResponse === true &&
+        eventAt(now, 'FetchAnswered')?.follower !== broker,
     };
     return { 'is running': isRunning(now, broker), 'has this trouble': is[how] };
   },

@@ -174,6 +174,29 @@ export const INCIDENTS: Record<string, () => Run> = {
       }),
       name: null,
     }),
+  'every broker crashes, and the first to return is no longer eligible': () =>
+    runOf(
+      {},
+      ...[3, 2, 1].flatMap((id) => [on('crash', id), wait(10_000)]),
+      on('start', 2),
+      wait(5_000),
+      { type: 'unregisterBroker', broker: 3 },
+      wait(1_000),
+    ),
+  'MiniKafka rejects a promotion': () =>
+    readAs('run', {
+      text: JSON.stringify({
+        modelId: 'minikafka',
+        commands: [
+          { type: 'removeFromIsr', broker: 3 },
+          { type: 'promote', broker: 3 },
+          produce('a'),
+          wait(11_000),
+          { type: 'refreshIsr' },
+        ],
+      }),
+      name: null,
+    }),
   'an operator asks a controller that is down': () =>
     runOf({}, on('crash', 'controller'), { type: 'electLeader', election: 'unclean' }, wait(1_000)),
   'a follower with a slow disk flaps': () =>
