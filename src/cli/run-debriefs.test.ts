@@ -35,7 +35,7 @@ test('with --json, the last line gains the outcomes, with the positions of their
       partition: 't-0',
       causes: [2, 5],
       sentences: expect.arrayContaining([
-        '“a␛[2J” was lost, because acks=1 acknowledged it without waiting for any follower, and then broker 1 crashed.',
+        'Broker 2 took over without “a␛[2J”, which broker 1 had acknowledged with acks=1, without waiting for any follower.',
       ]) as unknown,
     },
   ]);
@@ -51,7 +51,7 @@ test('the debriefs come between the end state and the summary, and a record cann
   expect(explained.toSpliced(end, added)).toEqual(plain);
   const debrief = explained.slice(end, end + added).join('\n');
   expect(debrief).toMatch(
-    /acknowledged and then lost\.\n.* was lost, because acks=1 .*\n.*\n +0\.1 s {2}Cause {2}Broker 1 crashes\./,
+    /acknowledged and then lost\.\n.* with acks=1, .*\n.*\n.*\n +0\.1 s {2}Cause {2}Broker 1 crashes\./,
   );
   expect(debrief).not.toContain('\u001b');
 });

@@ -77,7 +77,7 @@ test('failed writes and the time without a leader are named', async () => {
 test('a batch is lost whole, and the run says so', async () => {
   const commands = [produce('a', 'b', 'c', 'd'), wait(1_000), { type: 'crash', node: 1, keep: 2 }];
   const { events, end } = await printed({ config: ALONE, commands });
-  expect(events).toContain('loses its unflushed records, starting at offset 0.');
+  expect(events).toContain('loses its entire log, which ended at offset 4.');
   expect(end).toMatch(/Command 3 \(crash\) .* from offset 0 on, because a batch is lost whole/);
 });
 

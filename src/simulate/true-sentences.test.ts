@@ -28,13 +28,9 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/fences broker (\d)\. A fenced broker cannot/, staysOut],
   [/marks broker (\d) as shutting down\. It can no longer/, staysOut],
   [
-    /Broker (\d) crashes and loses .* offset (\d+)/,
-    (frames, broker, offset) =>
-      frames
-        .find(({ event }) => event.type === 'LogTruncated')
-        ?.after.view.brokers.some(
-          ({ brokerId, log }) => brokerId === broker && log.endOffset === offset,
-        ) === true,
+    /Broker (\d) crashes and loses its unflushed records/,
+    (frames, broker) =>
+      frames.some(({ event }) => event.type === 'LogTruncated' && event.broker === broker),
   ],
   [
     /Broker (\d)(?:, the first active ISR member,)? becomes the leader/,

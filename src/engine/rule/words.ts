@@ -58,7 +58,7 @@ export function labelText(labelled: Term | Condition): string {
     : t().brokersCondition(broker, label);
 }
 
-export function valueText({ value, unit }: Term, isExact = false): string {
+function valueText({ value, unit }: Term, isExact = false): string {
   if (value === null) return operandName('unknown');
   return unit === 'ms' ? duration(value, isExact) : grouped(value);
 }

@@ -72,8 +72,10 @@ function minIsrBlockers(view: ClusterView, leader: BrokerId): States {
 function followerBlockers(view: ClusterView, leader: BrokerId): States {
   const { internals = null, log, highWatermark = 0 } = brokerOf(view, leader) ?? {};
   // In MiniKafka, a request waits for the ISR of the time of its append, even once the high watermark has passed it.
-  const [{ captured = null, target = 0 } = {}] = view.waiters;
-  const late = captured?.filter((id) => (brokerOf(view, id)?.log.endOffset ?? 0) < target) ?? [];
+  const [oldest] = view.waiters;
+  const late =
+    oldest?.captured?.filter((id) => (brokerOf(view, id)?.log.endOffset ?? 0) < oldest.target) ??
+    [];
   if (late.length > 0) return [{ type: 'requestWaitsFor', brokers: late }];
   if ((log?.endOffset ?? 0) <= highWatermark) return [];
   const holders = holdersIn(view);

@@ -92,7 +92,7 @@ function waitsIn({ view, history }: Situation, partition: PartitionIndex): reado
 }
 
 /** The worst condition of the partition that a view shows. */
-export function conditionIn(view: ClusterView): readonly State[] {
+function conditionIn(view: ClusterView): readonly State[] {
   const { isr, replicas } = view.partition;
   const leader = brokerOf(view, view.partition.leader);
   const leadership = [...leadershipBlockers(view), ...deposedIn(view)];

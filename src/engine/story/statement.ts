@@ -83,12 +83,7 @@ type IsrHappening =
   /** An operator has asked for this unclean election. */
   | Is<'requested'>;
 
-export type BrokerChange =
-  | 'unfenced'
-  | 'shutdown'
-  | 'registered'
-  | 'unregistered'
-  | 'logDirOffline';
+type BrokerChange = 'unfenced' | 'shutdown' | 'registered' | 'unregistered' | 'logDirOffline';
 
 type LeaderHappening =
   | Is<'elected', { leader: BrokerId; leaderEpoch: LeaderEpoch; isUnclean: boolean }>

@@ -68,7 +68,7 @@ export interface KeyEvent {
 }
 
 /** How often a broker has left and joined an ISR. */
-export interface IsrMoves {
+interface IsrMoves {
   readonly shrinks: number;
   readonly expansions: number;
 }

@@ -114,7 +114,7 @@ function mostTelling(run: TrackHandle, outcomes: readonly Outcome[]): Outcome | 
 }
 
 /** Whether writes wait behind another partition's request. */
-export function isBlocked(run: TrackHandle, { kind, partition, fromMs, toMs }: Outcome): boolean {
+function isBlocked(run: TrackHandle, { kind, partition, fromMs, toMs }: Outcome): boolean {
   if (kind !== 'paused') return false;
   const { view } = run.inPartition(partition).frame(frameAt(run, (fromMs + toMs) / 2)).after;
   return view.clients?.blocked !== undefined;

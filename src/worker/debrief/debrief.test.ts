@@ -47,7 +47,7 @@ describe('overlapping faults', () => {
     expect([headline, mechanism, ...lines, recovery]).toMatchInlineSnapshot(`
       [
         "No write has succeeded for 89 s.",
-        "Writes were held up while the leader was waiting for broker 3, which was in its ISR, and a disk of broker 2 was slow.",
+        "Writes were held up for several reasons, longest while the leader was waiting for broker 3, which was in its ISR, and a disk of broker 2 was slow.",
         "Broker 2’s disk becomes slow.",
         "The high watermark has stalled at 4, so “e” is not committed.",
         "Broker 1 crashes.",
@@ -177,7 +177,9 @@ describe('a loss', () => {
     `);
     expect([track.rows.kinds[frame], place]).toEqual(['RecordsLost', { broker: 1, offset: 4 }]);
     expect(await remedy()).toMatchObject({
-      effect: expect.stringMatching(/^1 record was lost with acks=1.*, against 0 with acks=all\.$/),
+      effect: expect.stringMatching(
+        /^1 record was lost with acks=1.*, against 0 with acks=all\.$/,
+      ) as string,
       price: expect.stringContaining('a write waits until a leader has committed it') as string,
     });
   });
@@ -196,7 +198,7 @@ describe('a loss', () => {
     );
     const { causes, lines, mechanism } = read(track, LOSS);
     expect(causes.at(-1)).toBe('An operator gives a command: Run an unclean leader election.');
-    expect(mechanism).toMatch(/won an unclean election without .* stored on brokers 1 and 2\.$/);
+    expect(mechanism).toMatch(/won an unclean election without .* while brokers 1 and 2 had it\.$/);
     expect(lines).toContain('Broker 3 becomes the leader in epoch 2, by an unclean election.');
   });
 

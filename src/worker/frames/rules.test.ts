@@ -306,11 +306,8 @@ function fits(status: BrokerStatus, own: Known, { after: { view } }: Frame): boo
 
 function checkRun(run: TrackHandle): void {
   for (const track of eachPartition(run)) {
-    const known = new Map(
-      run.rows.brokers.map((id) => [
-        id,
-        { process: 'running', leads: false, follows: null } as Known,
-      ]),
+    const known = new Map<number, Known>(
+      run.rows.brokers.map((id) => [id, { process: 'running', leads: false, follows: null }]),
     );
     const truncatedTo = new Map<number, number>();
     for (let index = 0; index < run.frameCount; index += 1) {
@@ -378,7 +375,9 @@ describe.each(Object.entries(RUNS))('%s', (_, runOf) => {
 });
 
 describe('the scenarios', () => {
-  afterEach(() => choose(ENGLISH));
+  afterEach(() => {
+    choose(ENGLISH);
+  });
 
   test.each(sampled(scenarios, 8))(
     '$id has true rules, and words for them in both languages',

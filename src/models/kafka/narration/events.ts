@@ -10,7 +10,6 @@ import type {
   NodeChanged,
 } from '../events';
 import type { HighWatermarkAdvanced } from '#core/event';
-import { boundaryAt } from '#core/log';
 import { brokerOf, linkOf, type ClusterView } from '#core/view';
 import { usesUnconfirmedShrink } from './isr-proposal';
 import diskEvents from '#texts/disk-events';

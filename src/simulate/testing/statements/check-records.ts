@@ -57,8 +57,7 @@ function leaderClaims({ leader, how }: LeadsWithout, write: Write, scene: Scene)
   const tookOver = lastMoment(
     scene,
     ({ frame, roles }) =>
-      roles[leader]?.isLeader === true &&
-      scene.moments[frame - 1]?.roles[leader]?.isLeader !== true,
+      roles[leader]?.isLeader === true && !scene.moments[frame - 1]?.roles[`${leader}`]?.isLeader,
   );
   const uncleanWin = lastMoment(scene, (at) => {
     const event = eventAt(at, 'PartitionChanged');

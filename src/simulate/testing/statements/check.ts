@@ -9,7 +9,14 @@ import { RECORD_CHECKERS } from './check-records';
 import { REQUEST_CHECKERS } from './check-requests';
 import { STATE_CHECKERS } from './check-states';
 import { STEP_CHECKERS } from './check-steps';
-import type { Checkers, Claims, Evidence, Scene, Text } from './evidence';
+import {
+  since,
+  type Checkers,
+  type Claims,
+  type Evidence,
+  type Scene,
+  type Text,
+} from './evidence';
 
 const CHECKERS: Checkers<DebriefStatement> = {
   ...STEP_CHECKERS,
@@ -62,7 +69,9 @@ export function falseClaimsOf(run: Evidence, text: Text, position: number): read
     'says how much later it is':
       laterMs === undefined
         ? !isUndated
-        : headline.type in STATE_CHECKERS || laterMs === sinceHeadlineMs,
+        : headline.type in STATE_CHECKERS
+          ? since(scene, scene.stepFrom).some(({ nowMs }) => nowMs === now.nowMs - laterMs)
+          : laterMs === sinceHeadlineMs,
     ...check(statement, scene),
-  }).flatMap(([claim, isTrue]) => (isTrue === true ? [] : claim));
+  }).flatMap(([claim, isTrue]) => (isTrue ? [] : claim));
 }

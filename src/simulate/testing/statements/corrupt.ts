@@ -29,7 +29,7 @@ export function tryCorruptions(
         const statements = text.statements.with(position, {
           ...statement,
           ...change,
-        } as DebriefStatement);
+        });
         rejected.set(
           key,
           falseClaimsOf(run, { ...text, ...shown, statements }, position).length > 0,

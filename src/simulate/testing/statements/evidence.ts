@@ -8,7 +8,7 @@ import type { DebriefStatement } from '#worker/debrief/statement';
 import { linkKey, momentsOf, replicaOf, type Moment } from './moments';
 import { commitsOf, writesOf, type Commit, type Write } from './writes';
 
-export interface PartitionEvidence {
+interface PartitionEvidence {
   readonly name: string | undefined;
   /** By frame. */
   readonly moments: readonly Moment[];

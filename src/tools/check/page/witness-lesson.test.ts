@@ -35,21 +35,21 @@ test.each([
     'one-crash',
     { acks: '1' },
     'acknowledged',
-    /without waiting for any follower, because acks=1.*Broker 1 crashes/,
+    /acks=1, without waiting for any follower.*Broker 1 crashes/,
   ],
-  [
-    'alone-then-disk',
-    {},
-    'acknowledged',
-    /only on broker 1, which min.insync.replicas=1 allows.*Broker 1 loses its/,
-  ],
+  ['alone-then-disk', {}, 'acknowledged', /while only broker 1 had it.*Broker 1 loses its/],
   [
     'power-loss',
     { minIsr: 2 },
     'acknowledged',
-    /once every replica has it.*loses its unflushed records/,
+    /while brokers 1 and 2 had it.*loses its unflushed records/,
   ],
-  ['one-crash', { acks: '0' }, 'counted as written', /Broker 1 crashes.*because acks=0/],
+  [
+    'one-crash',
+    { acks: '0' },
+    'counted as written',
+    /counted as written with acks=0.*Broker 1 crashes/,
+  ],
 ] as const)(
   'the run of %s with %o ends on the loss, and its debrief says why',
   async (id, change, word, why) => {
@@ -57,8 +57,8 @@ test.each([
     expect(steps.at(-1)?.beat?.text).toContain(`” was ${word} and then lost.`);
     const track = await openTrack('kafka', config);
     for (const { command } of steps) track.perform(command);
-    const { lines, causes } = read(track, { kind: 'lost' });
-    expect(lines.join(' ')).toMatch(why);
+    const { mechanism, lines, causes } = read(track, { kind: 'lost' });
+    expect([mechanism, ...lines].join(' ')).toMatch(why);
     expect(causes).not.toEqual([]);
   },
 );
@@ -68,7 +68,7 @@ test('the debrief names a lost disk also after more than four faults', async () 
   const track = await openTrack('kafka', config);
   for (const { command } of steps) track.perform(command);
   const { causes, notes } = read(track, { kind: 'lost' });
-  expect(notes.join()).toContain('Only the 4 most likely');
+  expect(notes.join()).toContain('only the 4 most likely');
   expect(causes.join(' ')).toMatch(/Broker 1 crashes.*Broker 1 loses its/);
 });
 

@@ -109,13 +109,12 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   ];
   // The essay invents Kafka piece by piece, so its lessons show nothing that they do not name.
   const isFigure = isScripted && isFigureLesson(scenario.id);
-  // A figure needs epochs only to show why the controller rejects a request.
+  // A figure needs epochs only if a step is about a request to the controller.
   const coloursEpochs =
     !keepsStage ||
     lessonHighlights.length === 0 ||
     (isFigure
-      ? lessonHighlights.includes('alterPartition') &&
-        track.rows.kinds.includes('AlterPartitionAnswered')
+      ? lessonSteps.some(({ subject }) => subject?.topics?.[0] === 'alterPartition')
       : lessonHighlights.includes('leaderEpoch') ||
         lessonHighlights.includes('truncation') ||
         hasEpochs(scenario, track, lastShared));
