@@ -38,7 +38,7 @@ test('settings are checked, compared with their fix, and explained in either lan
     await simulator.press('End');
     await expect(simulator.captionText).toContainText(/“[ab]” was acknowledged and then lost/);
     await page.getByRole('button', { name: '1 record is lost Show the causes' }).click();
-    await expect(page.getByTestId('debrief')).toContainText('because acks=1');
+    await expect(page.getByTestId('debrief')).toContainText('had acknowledged with acks=1');
 
     await goBack(page);
     await expect(crash.getByRole('link', { name: 'Watch the loss' })).toBeFocused();

@@ -21,7 +21,7 @@ test('a goal gives a hint, is shown control by control, replays its step and is 
   await expect(callout).toHaveText('Reconnect broker 1 to the controller');
   await expect(chip('Goal met: Fence a request')).toBeVisible();
   await expect(simulator.captionText).toContainText('FENCED_LEADER_EPOCH');
-  await expect(goals.locator('.chip:not(.met)').nth(1)).toBeVisible();
+  await expect(goals.locator('.chip:not(.met)')).toHaveText(['? Stall the watermark']);
 
   await page.getByRole('button', { name: 'Pause broker 3' }).click();
   await expect(page.getByRole('button', { name: 'Resume broker 3' })).toBeVisible();

@@ -24,7 +24,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await simulator.open('#/sandbox/cluster');
   await expect(simulator.caption).toContainText('is committed');
   await crash(simulator, 1);
-  await expect(simulator.caption).toContainText('The high watermark stalls');
+  await expect(simulator.caption).toContainText('The high watermark has stalled');
   await simulator.caption.getByRole('button', { name: /^Continue/ }).click();
   await expect(simulator.caption).toContainText('is elected leader');
   await simulator.more('Turn into a lesson');

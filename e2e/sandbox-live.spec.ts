@@ -32,7 +32,7 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   expect(await violationsInBothThemes(page, { within: '[data-testid="debrief"]' })).toEqual([]);
 
   await test.step('a cause leads to its moment, and the count opens the debrief again', async () => {
-    await expect(debrief.getByText(/was lost, because acks=1 .* broker 1 crashed/)).toBeVisible();
+    await expect(debrief.getByText(/took over without .* acknowledged with acks=1/)).toBeVisible();
     await debrief.getByText('Step by step').click();
     await debrief.getByRole('button', { name: /Cause Broker 1 crashes/ }).click();
     await expect(score(/^Lost 0$/)).toBeVisible();

@@ -42,7 +42,7 @@ test('with the keyboard alone: preview a response, and run until a time limit', 
   await page.keyboard.press('Enter');
   await simulator.idle();
   await simulator.press('End');
-  await expect(simulator.sentence).toContainText('Broker 1 leads');
+  await expect(simulator.sentence).toContainText('Broker 1 is still the leader');
 });
 
 test('on a phone the sandbox’s buttons are as high as a finger and nothing is cut off', async ({
@@ -82,7 +82,7 @@ test('commands given during a replay continue the run', async ({ simulator, page
   await expect(simulator.stage.getByTestId('broker-1')).toHaveAccessibleName(
     /crashed, .* high watermark 1/,
   );
-  await expect(simulator.captionText).toContainText('Broker 1 stays the leader');
+  await expect(simulator.captionText).toContainText('Broker 1 is still the registered leader');
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await page.keyboard.press('/');
   const dialog = page.getByRole('dialog');

@@ -28,7 +28,7 @@ test('with one screen, a what-if ends on its causes, and no way out leaves it on
   await expect(page.getByTestId('lead')).toHaveText('What if broker 4 crashes?');
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Why', exact: true }).click();
-  await expect(page.getByTestId('slide')).toContainText(/no leader.*broker 4 has crashed/);
+  await expect(page.getByTestId('slide')).toContainText(/no leader.*Only broker 4 is eligible/);
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(step);
 
@@ -51,7 +51,9 @@ test('a what-if changes a setting, alone or with a fault', async ({ simulator, p
   await page.keyboard.press('End');
   await expect(currentStep(page)).toHaveText('Outcome');
   await page.keyboard.press('PageDown');
-  await expect(page.getByTestId('slide')).toContainText('“b” was acknowledged and then lost');
+  await expect(page.getByTestId('slide')).toContainText(
+    '1 record was lost with acks=1, against 0 with acks=all',
+  );
 
   await page.keyboard.press('w');
   await page.getByLabel('Also change a setting').selectOption('min.insync.replicas=1');

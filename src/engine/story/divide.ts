@@ -30,6 +30,7 @@ import {
 import { NO_MEMORY, remembering, UNTOUCHED, FAILURES } from './memory';
 import { resultIn } from './results';
 import {
+  isImplied,
   mainOf,
   type KeyEvent,
   type Memory,
@@ -108,7 +109,7 @@ export function tellFrame<State>(
     (isInGroupOf(track, newest.to) ||
       keyEvents.every((each) => belongsTo(newest, each, isSameCause)));
   const all = keyEvents.reduce(withKeyEvent, joins === true ? newest.keyEvents : []);
-  const main = mainOf(all);
+  const main = mainOf(all.filter((each) => !isImplied(each, all)));
   const step =
     joins === true
       ? newest

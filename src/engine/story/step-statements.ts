@@ -10,6 +10,7 @@ import { LASTING_MS } from './key-events';
 import { stated, SUMMED_KINDS, type Happening, type Statement } from './statement';
 import {
   byGravity,
+  isImplied,
   keyEventsIn,
   mainOf,
   STATES,
@@ -148,21 +149,6 @@ function momentOf(track: TrackHandle, { keyEvents, main }: StoryStep, at?: Frame
   if (at === undefined) return keyEvents.at(-1) ?? main;
   const whole = track.inPartition(null);
   return { frame: at, situations: situationsOf(whole, whole.frame(at), 'after') };
-}
-
-/**
- * Whether another key event already covers this one: the controller's response covers a proposal, a zone's failure its brokers',
- * and any change the fetches that led to it.
- */
-function isImplied({ kind, partition, event }: KeyEvent, all: readonly KeyEvent[]): boolean {
-  if (kind === 'proposal')
-    return all.some((each) => each.partition === partition && each.kind !== 'proposal');
-  if (kind === 'result' && event.type === 'FollowerFetched')
-    return all.some((each) => each.kind !== 'result');
-  if (kind === 'result' && (event.type === 'IsrUnchanged' || event.type === 'ProduceWaiting'))
-    return all.some((each) => each.event.type !== event.type);
-  const isOfMember = event.type === 'NodeChanged' || event.type === 'VoterChanged';
-  return isOfMember && all[0]?.event.type === 'ZoneChanged';
 }
 
 function repeatsOf(track: TrackHandle, keyEvent: KeyEvent): readonly Statement[] {

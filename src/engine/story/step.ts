@@ -186,3 +186,18 @@ export function mainOf(keyEvents: readonly KeyEvent[]): KeyEvent {
   if (main === undefined) throw new RangeError('a step has no key event');
   return main;
 }
+
+/**
+ * Whether another key event already covers this one: the controller's response covers a proposal, a zone's failure its brokers',
+ * and any change the fetches that led to it.
+ */
+export function isImplied({ kind, partition, event }: KeyEvent, all: readonly KeyEvent[]): boolean {
+  if (kind === 'proposal')
+    return all.some((each) => each.partition === partition && each.kind !== 'proposal');
+  if (kind === 'result' && event.type === 'FollowerFetched')
+    return all.some((each) => each.kind !== 'result');
+  if (kind === 'result' && (event.type === 'IsrUnchanged' || event.type === 'ProduceWaiting'))
+    return all.some((each) => each.event.type !== event.type);
+  const isOfMember = event.type === 'NodeChanged' || event.type === 'VoterChanged';
+  return isOfMember && all[0]?.event.type === 'ZoneChanged';
+}
