@@ -16,7 +16,7 @@ const CITED = [
   'https://cwiki.apache.org/confluence/display/KAFKA/KIP-',
 ];
 /** A hollow hexagon in the colour of an epoch. */
-const EPOCH_ON_RECORD = /z" fill="var\(--surface\)" stroke="var\(--e\d\)"/;
+const EPOCH_ON_RECORD = /z" fill="var\(--card\)" stroke="var\(--e\d\)"/;
 
 const fileAt = (path: string) => readFileSync(`dist/${path.replace(/(^|\/)$/, '$1index.html')}`);
 const allOf = (html: string, pattern: RegExp) =>

@@ -34,7 +34,7 @@ for (const colorScheme of ['dark', 'light'] as const) {
       const paper = await page.evaluate(() => ({
         body: getComputedStyle(document.body).backgroundColor,
         ground: getComputedStyle(document.querySelector('.space-time-view') ?? document.body)
-          .getPropertyValue('--bg')
+          .getPropertyValue('--stage')
           .trim(),
         others: [
           ...document.querySelectorAll('header, [data-testid="caption"], [data-timeline], .switch'),

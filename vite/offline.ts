@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { LANGUAGE_FOLDERS, RENDERED_FOLDERS, SINGLE_FILES } from './site-paths.ts';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
 
@@ -28,7 +28,7 @@ export function offline(): Plugin {
     },
     closeBundle(error) {
       // The missing files would hide the reason why the build failed.
-      if (error !== undefined) return;
+      if (error !== undefined || !existsSync(join(folder, 'index.html'))) return;
       const files = readdirSync(folder, { recursive: true, withFileTypes: true })
         .filter(
           (entry) => entry.isFile() && ![SERVICE_WORKER, ...HOST_SETTINGS].includes(entry.name),

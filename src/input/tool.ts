@@ -21,8 +21,8 @@ export interface Tool {
 export interface ToolRoute {
   readonly page: keyof ToolPages;
   readonly title: () => string;
-  /** The entry of the top bar under which it is found. A main page that names itself gets its own entry. */
-  readonly section: 'teach' | 'your-cluster' | keyof ToolPages;
+  /** The entry of the top bar under which it is found. `your-cluster` is the URL of Operate. */
+  readonly section: 'teach' | 'your-cluster';
   readonly link?: {
     /** `#/PAGE?a=1` carries settings, and `#/PAGE/z.CODE` a file of the tool's kind. */
     readonly carries: 'settings' | 'file';

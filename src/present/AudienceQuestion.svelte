@@ -33,7 +33,7 @@
     height: 100%;
     padding: calc(10 * var(--u)) calc(32 * var(--u)) calc(12 * var(--u));
     border-top: 4px solid var(--accent);
-    background: var(--surface);
+    background: var(--page);
     color: var(--ink);
   }
   h1 {
@@ -57,7 +57,7 @@
     padding: 0 calc(16 * var(--u));
     border: 2px solid var(--ink3);
     border-radius: calc(14 * var(--u));
-    background: var(--bg);
+    background: var(--stage);
     line-height: 1.2;
   }
   li span {

@@ -232,7 +232,7 @@
     display: grid;
     grid-template: var(--stage-height) minmax(0, 1fr) / minmax(0, 1fr);
     min-height: 0;
-    background: var(--bg);
+    background: var(--stage);
     color: var(--ink);
   }
   .small {
@@ -278,7 +278,7 @@
   .sideways .lower {
     grid-area: 1 / 2;
     max-height: none;
-    border-left: 1px solid var(--line2);
+    border-left: 1px solid var(--socket);
   }
   .split {
     --least: var(--text-s);

@@ -27,8 +27,8 @@
     flex-direction: column;
     justify-content: space-between;
     height: 100%;
-    background: var(--surface);
-    border-top: 1px solid var(--line2);
+    background: var(--page);
+    border-top: 1px solid var(--socket);
   }
   div {
     padding: 0 0 calc(2 * var(--u));

@@ -33,7 +33,7 @@
     width: 100%;
     min-height: 0;
     overflow: clip;
-    background: var(--bg);
+    background: var(--stage);
   }
   .screen {
     --u: 1px;

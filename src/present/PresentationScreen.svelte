@@ -56,8 +56,8 @@
   }
   .try {
     contain: strict;
-    border-left: 1px solid var(--line2);
-    background: var(--surface);
+    border-left: 1px solid var(--socket);
+    background: var(--page);
   }
   .try div {
     display: grid;

@@ -146,13 +146,13 @@
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     min-height: 0;
-    background: var(--bg);
+    background: var(--stage);
     color: var(--ink);
   }
   header {
     padding: var(--space-2) var(--space-3);
     border-bottom: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
   }
   .title {
     flex: 1 1 200px;

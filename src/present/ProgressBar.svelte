@@ -100,7 +100,7 @@
     left: -50%;
     width: 100%;
     top: calc(17 * var(--u));
-    border-top: calc(4 * var(--u)) solid var(--line2);
+    border-top: calc(4 * var(--u)) solid var(--socket);
     transform: translateY(-50%);
   }
   li.passed::before {
@@ -124,7 +124,7 @@
     left: 50%;
     width: 50%;
     top: calc(17 * var(--u));
-    border-top: calc(4 * var(--u)) dotted var(--line2);
+    border-top: calc(4 * var(--u)) dotted var(--socket);
     transform: translateY(-50%);
   }
   button {
@@ -154,7 +154,7 @@
     margin: calc(9 * var(--u)) 0;
     border: calc(2.5 * var(--u)) solid var(--ink3);
     border-radius: 50%;
-    background: var(--surface);
+    background: var(--page);
   }
   .step.passed i {
     border-color: var(--accent);
@@ -165,7 +165,7 @@
     height: calc(26 * var(--u));
     margin: calc(4 * var(--u)) 0;
     border: calc(5 * var(--u)) solid var(--accent);
-    background: radial-gradient(var(--accent) 38%, var(--surface) 42%);
+    background: radial-gradient(var(--accent) 38%, var(--page) 42%);
   }
   .step[aria-current] span {
     color: var(--accent);
@@ -192,7 +192,7 @@
     height: calc(21 * var(--u));
     transform: rotate(45deg);
     border: calc(2.5 * var(--u)) solid var(--ink3);
-    background: var(--surface);
+    background: var(--page);
   }
   .question b {
     font-weight: 700;

@@ -118,7 +118,7 @@
     height: 100%;
     overflow: auto;
     overflow-wrap: anywhere;
-    background: var(--bg);
+    background: var(--stage);
     color: var(--ink2);
     font-size: max(var(--least, 0px), var(--text) * var(--unit));
     line-height: 1.3;
@@ -199,7 +199,7 @@
     padding: 0.5em 0.7em;
     border: 2px solid var(--ink3);
     border-radius: 0.4em;
-    background: var(--surface);
+    background: var(--page);
     color: var(--ink);
     font-size: 1.15em;
     text-align: start;
@@ -220,9 +220,9 @@
   /* Long lines first make the font smaller, and then wrap. */
   pre {
     padding: 0.6em 0.8em;
-    border: 1px solid var(--line2);
+    border: 1px solid var(--socket);
     border-radius: 0.4em;
-    background: var(--surface);
+    background: var(--page);
     color: var(--ink);
     font-size: clamp(
       max(0.75 * var(--least, 0px), 20 * var(--unit)),

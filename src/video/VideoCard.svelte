@@ -22,7 +22,7 @@
 <style>
   div {
     overflow: hidden;
-    background: var(--bg);
+    background: var(--stage);
     font-family: var(--sans);
   }
 </style>

@@ -186,7 +186,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     overflow: hidden;
-    background: var(--bg);
+    background: var(--stage);
     color: var(--ink);
     font: var(--text-s)/1.42 var(--sans);
   }
@@ -265,6 +265,6 @@
     inset: auto 0 0;
     display: grid;
     justify-content: center;
-    background: var(--surface);
+    background: var(--page);
   }
 </style>

@@ -13,13 +13,13 @@ export const HARNESS = `<!doctype html>
     <style>
       body { display: grid; grid-template-rows: minmax(0, 1fr) ${LAYOUT.strip}px; height: 100vh; overflow: hidden; cursor: none; }
       iframe { width: 100%; height: 100%; border: 0; }
-      #strip { display: flex; align-items: center; gap: 24px; padding: 0 28px; border-top: 2px solid var(--accent); background: var(--surface); }
+      #strip { display: flex; align-items: center; gap: 24px; padding: 0 28px; border-top: 2px solid var(--accent); background: var(--page); }
       #words { flex: 1; min-width: 0; }
       #words p { margin: 0; }
       #chapter { color: var(--ink2); font-size: 13px; line-height: 18px; }
       #caption { font-size: 19px; font-weight: 600; line-height: 24px; text-wrap: balance; }
       #keys { display: flex; flex: none; gap: 8px; }
-      kbd { min-width: 44px; padding: 5px 14px; border: 2px solid var(--ink2); border-bottom-width: 4px; border-radius: 8px; background: var(--bg); font: 600 20px/26px var(--sans); text-align: center; }
+      kbd { min-width: 44px; padding: 5px 14px; border: 2px solid var(--ink2); border-bottom-width: 4px; border-radius: 8px; background: var(--stage); font: 600 20px/26px var(--sans); text-align: center; }
       #above { position: fixed; inset: 0; width: 100%; height: 100%; pointer-events: none; }
       #ring { fill: none; stroke: var(--accent); stroke-width: 3; }
       #pointer { fill: #fff; stroke: #10161d; stroke-width: 1.6; stroke-linejoin: round; }

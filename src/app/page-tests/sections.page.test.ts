@@ -24,7 +24,7 @@ test.each([
     'chapter recap questions glossary kips versus rules fidelity transcript kafka/slow-follower/0',
   ],
   ['Teach', 'playlists handout/talk-15 homework grade'],
-  ['Your cluster', 'check logs'],
+  ['Operate', 'check logs drills'],
 ])('%s leads to its pages, and stays marked there', async (section, pages) => {
   const hashes = pages.split(' ').map((page) => `#/${page}`);
   await open('#/glossary');
@@ -37,12 +37,12 @@ test.each([
 
 test('the search takes the focus, and keeps it while one types', async () => {
   await open('#/glossary');
-  await click(link('Search', navigation()));
+  await click(link('Search'));
   const search = await byRole('searchbox');
   await fill(search, 'ISR');
   await find('search-results');
   expect(search).toHaveFocus();
-  await click(link('Search', navigation()));
+  await click(link('Search'));
   await expect.poll(() => search).toHaveFocus();
 });
 

@@ -32,10 +32,11 @@ test('the sandbox’s top bar has only the run’s controls beside the navigatio
     'isrscope',
     'Undo',
     'My runs',
-    'New ▾',
-    'Settings ▾',
+    'New',
+    'Settings',
     'Share',
     'Present',
+    'Search',
     'More actions',
   ]);
   expect(textOf(bar)).toContain('Sandbox, Apache Kafka 4.4');

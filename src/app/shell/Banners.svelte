@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import ReloadButton from '../ui/ReloadButton.svelte';
   import common from '#texts/common';
@@ -83,7 +84,7 @@
         session.failure = null;
       }}
     >
-      ×
+      <X />
     </button>
   </div>
 {/if}
@@ -137,8 +138,8 @@
 <style>
   .banner {
     padding: var(--space-1) var(--space-4);
-    background: var(--isr);
-    border-bottom: 1px solid var(--line2);
+    background: var(--accent-bg);
+    border-bottom: 1px solid var(--socket);
   }
   .bad {
     background: var(--bad-bg);

@@ -1,5 +1,8 @@
 <script lang="ts">
+  import Menu from '@lucide/svelte/icons/menu';
+  import Search from '@lucide/svelte/icons/search';
   import type { Snippet } from 'svelte';
+  import Logo from '../ui/Logo.svelte';
   import { siteSections } from '../ui/routes/content-pages';
   import t from '#texts/shell';
 
@@ -11,8 +14,10 @@
     /** Where a stage needs the room, a narrow window has the links behind a button. */
     readonly folds?: boolean;
     readonly children: Snippet;
+    /** Comes after the search. */
+    readonly menu?: Snippet;
   }
-  const { home, current, folds = false, children }: Props = $props();
+  const { home, current, folds = false, children, menu }: Props = $props();
   let isOpen = $state(false);
   let toggle = $state<HTMLElement>();
 
@@ -35,28 +40,28 @@
   {#if folds}
     <button
       type="button"
+      class="quiet"
       aria-label={t().sections}
       bind:this={toggle}
       aria-expanded={isOpen}
       onclick={() => (isOpen = !isOpen)}
     >
-      <svg width="18" height="18" aria-hidden="true"><path d="M1 4h16M1 9h16M1 14h16" /></svg>
+      <Menu />
     </button>
   {/if}
-  <a class="name" href={home}>isrscope</a>
+  <a class="name" href={home}><Logo />isrscope</a>
   <nav aria-label={t().mainNavigation}>
     {#each siteSections() as { page, title } (page)}
       <a href="#/{page}" aria-current={page === current ? 'true' : undefined}>
         {title}
       </a>
     {/each}
-    <a href="#/library/search" aria-label={t().search} title={t().search}>
-      <svg width="18" height="18" aria-hidden="true">
-        <circle cx="7.5" cy="7.5" r="5.5" /><path d="M12 12l5 5" />
-      </svg>
-    </a>
   </nav>
   {@render children()}
+  <a class="button quiet search" href="#/library/search" aria-label={t().search} title={t().search}>
+    <Search />
+  </a>
+  {@render menu?.()}
 </header>
 
 <style>
@@ -68,58 +73,62 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 0 var(--space-2);
-    padding-inline: var(--space-4);
-    background: var(--surface);
+    gap: 0 var(--space-1);
+    min-height: 52px;
+    padding-inline: 20px var(--space-3);
+    background: var(--page);
     border-bottom: 1px solid var(--line);
     white-space: nowrap;
   }
   a {
-    display: grid;
-    place-items: center;
-    height: 51px;
     text-decoration: none;
-    outline-offset: -3px;
   }
   .name {
+    display: flex;
+    align-items: center;
+    gap: 9px;
+    min-height: 44px;
+    margin-right: var(--space-4);
     color: var(--ink);
     font-size: var(--text-xl);
     font-weight: 700;
+    letter-spacing: -0.02em;
   }
   nav {
     display: flex;
+    margin-right: auto;
+    gap: var(--space-1);
   }
   nav a {
     flex: auto;
-    padding: 3px var(--space-2) 0;
-    border-bottom: 3px solid transparent;
+    display: grid;
+    place-items: center;
+    min-height: max(36px, var(--row-height));
+    padding-inline: var(--space-3);
+    border-radius: var(--radius-m);
     color: var(--ink2);
     font-size: var(--text-m);
-    forced-color-adjust: none;
+    font-weight: 500;
   }
-  nav a:is(:hover, [aria-current]) {
-    border-color: var(--accent);
-    color: var(--accent);
+  nav a:hover {
+    color: var(--ink);
   }
-  svg {
-    fill: none;
-    stroke: currentcolor;
-    stroke-width: 2;
+  nav a[aria-current] {
+    background: var(--button);
+    color: var(--ink);
+    font-weight: 600;
   }
   button {
     display: none;
-    place-items: center;
-    width: 44px;
-    margin-block: 3px 4px;
   }
   @media (width < 1024px) {
     .folds {
       padding-inline: var(--space-1);
     }
     button {
-      display: grid;
+      display: inline-flex;
     }
-    .folds:not(.open) :is(.name, nav) {
+    .folds:not(.open) :is(.name, nav, .search) {
       display: none;
     }
   }
@@ -127,24 +136,19 @@
     header:not(.folds) {
       padding-inline: var(--space-2);
     }
-    a {
-      height: 44px;
+    .name {
+      margin-right: auto;
     }
     nav a {
       padding-inline: var(--space-1);
       font-size: var(--text-s);
-    }
-    nav a:last-child {
-      min-width: 36px;
     }
   }
   @media (width < 700px) and (orientation: portrait) {
     nav {
       order: 1;
       width: 100%;
-    }
-    nav a {
-      padding-inline: 1px;
+      padding-bottom: var(--space-1);
     }
     header:not(.folds) {
       padding-top: 3px;

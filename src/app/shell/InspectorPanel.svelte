@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { onDestroy } from 'svelte';
   import OfOnePartition from '../features/partition/OfOnePartition.svelte';
   import { getRunContext } from '../run/context';
@@ -83,7 +84,7 @@
       </button>
     {/each}
   </div>
-  <button type="button" aria-label={t().closeInspector} onclick={inspector.close}> × </button>
+  <button type="button" aria-label={t().closeInspector} onclick={inspector.close}> <X /> </button>
 </div>
 {#if shown !== undefined}
   <div
@@ -137,7 +138,7 @@
   }
   button[aria-selected='true'] {
     border-color: var(--accent);
-    background: var(--isr);
+    background: var(--accent-bg);
   }
   .content {
     position: relative;

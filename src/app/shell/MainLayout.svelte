@@ -469,13 +469,13 @@
   }
   .stage {
     contain: strict;
-    background: var(--bg);
+    background: var(--stage);
   }
   .try {
     display: grid;
     grid-template-columns: 100%;
     padding: 6px 14px;
-    background: var(--surface);
+    background: var(--page);
   }
   .crowded .try {
     display: none;
@@ -494,7 +494,7 @@
     /* The stage does not move when the goals arrive. */
     min-height: calc(var(--row-height) + 13px);
     padding: 6px var(--space-5);
-    background: var(--surface);
+    background: var(--page);
     border-bottom: 1px solid var(--line);
   }
   .switch {
@@ -509,7 +509,7 @@
   .timeline {
     position: relative;
     min-width: 0;
-    background: var(--surface);
+    background: var(--page);
     border-top: 1px solid var(--line);
   }
   .inspector {
@@ -517,7 +517,7 @@
     flex-direction: column;
     min-width: 0;
     min-height: 0;
-    background: var(--surface);
+    background: var(--page);
   }
 
   @media (width >= 1024px) {
@@ -567,7 +567,7 @@
       margin: var(--space-3) var(--space-4) var(--space-3) var(--space-1);
       padding: 14px 18px;
       overflow-y: auto;
-      border: 1px solid var(--line2);
+      border: 1px solid var(--socket);
       border-radius: var(--radius-l);
       contain: strict;
       will-change: transform;
@@ -639,7 +639,7 @@
       display: flex;
       flex-direction: column;
       overflow-y: auto;
-      background: var(--surface);
+      background: var(--page);
       /* Keeps a focused answer clear of the caption's buttons. */
       scroll-padding-bottom: calc(60px + var(--covered, 0px));
     }
@@ -671,7 +671,7 @@
     }
     .inspector {
       grid-row: 3;
-      border-top: 1px solid var(--line2);
+      border-top: 1px solid var(--socket);
       border-radius: var(--radius-l) var(--radius-l) 0 0;
       box-shadow: 0 -4px 14px rgb(10 16 24 / 14%);
     }

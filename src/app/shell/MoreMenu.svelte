@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { editActionName, startEditing } from '../features/editor/start-editing';
@@ -131,7 +132,7 @@
 <div bind:this={root} onkeydown={keydown}>
   <button
     type="button"
-    class="toggle"
+    class="quiet"
     aria-label={t().moreActions}
     aria-expanded={isOpen}
     data-testid="more"
@@ -142,9 +143,7 @@
       toggle?.focus();
     }}
   >
-    <svg width="16" height="4" aria-hidden="true">
-      {#each [2, 8, 14] as cx (cx)}<circle {cx} cy="2" r="1.6" fill="currentcolor" />{/each}
-    </svg>
+    <Ellipsis />
   </button>
   {#if isOpen}
     <div class="popup divided" data-testid="more-menu">
@@ -188,11 +187,6 @@
 </div>
 
 <style>
-  .toggle {
-    display: grid;
-    place-items: center;
-    width: 44px;
-  }
   .popup {
     position: absolute;
     top: 50px;

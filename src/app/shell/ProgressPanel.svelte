@@ -77,7 +77,7 @@
     padding: 0 var(--space-1) 0 var(--space-3);
     border: 1px solid var(--accent);
     border-radius: var(--radius-l);
-    background: var(--surface);
+    background: var(--page);
     color: var(--ink);
   }
   p {

@@ -66,7 +66,7 @@
       --ink: #000;
       --ink2: #333;
       --line: #999;
-      --surface: #fff;
+      --card: #fff;
       color: #000;
     }
     :global(html:has(.page.reading)),

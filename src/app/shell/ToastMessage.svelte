@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import t from '#texts/shell';
   import { getUiContext } from '../ui/context';
 
@@ -21,7 +22,7 @@
       {#if toast.action !== null}<button type="button" onclick={toast.action.run}>
           {toast.action.label}
         </button>{/if}
-      <button type="button" aria-label={t().closeMessage} onclick={toast.dismiss}>×</button>
+      <button type="button" aria-label={t().closeMessage} onclick={toast.dismiss}><X /></button>
     </div>
   {/if}
 </div>
@@ -41,7 +42,7 @@
     padding: 2px var(--space-1) 2px 10px;
     border: 1px solid var(--accent);
     border-radius: var(--radius-l);
-    background: var(--surface);
+    background: var(--page);
     font-size: var(--text-xs);
     overflow-wrap: anywhere;
   }

@@ -1,4 +1,9 @@
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import Download from '@lucide/svelte/icons/download';
+  import Monitor from '@lucide/svelte/icons/monitor';
+  import Share from '@lucide/svelte/icons/share';
+  import Undo2 from '@lucide/svelte/icons/undo-2';
   import { MediaQuery } from 'svelte/reactivity';
   import { innerWidth } from 'svelte/reactivity/window';
   import { COURSE } from '#content/course/order';
@@ -75,9 +80,10 @@
     perform: openExport.bind(null, context, ui, undefined),
   });
   const runActions = $derived([
-    { name: t().share, perform: () => void shareRun(context, ui) },
+    { name: t().share, Icon: Share, perform: () => void shareRun(context, ui) },
     {
       name: t().present,
+      Icon: Monitor,
       perform: () => {
         presentation.start();
       },
@@ -104,7 +110,7 @@
       </span>
     {:else if back !== null}
       <a class="title" href={back.href}>
-        <span aria-hidden="true">‹</span>
+        <ChevronLeft />
         {t().backTo(back.title)}
       </a>
     {/if}
@@ -117,6 +123,7 @@
       {@const name = run.undo === null ? t().undo : t().undoCommand(run.undo)}
       <button
         type="button"
+        class="quiet"
         aria-label={name}
         aria-disabled={run.undo === null}
         aria-keyshortcuts="Control+Z"
@@ -125,35 +132,29 @@
           if (run.undo !== null) context.commands.undoOrRedo('undo');
         }}
       >
-        {t().undo}
+        <Undo2 />
+        <span class="word">{t().undo}</span>
       </button>
       {#if !stacked.current}{@render runButtons()}{/if}
     {/if}
     {#if showsRun && !inSandbox}
       <button
         type="button"
-        class="run-action icon"
+        class="quiet run-action"
         aria-label={exporting.name}
         title={exporting.name}
         onclick={exporting.perform}
       >
-        <svg
-          width="18"
-          height="16"
-          fill="none"
-          stroke="currentcolor"
-          stroke-width="1.5"
-          aria-hidden="true"
-        >
-          <path d="M9 1v9M5 6.5l4 4 4-4M2 11v4h14v-4" />
-        </svg>
+        <Download />
       </button>
     {/if}
     {#if showsRun && !foldsActions}
-      {#each runActions as { name, perform }, index (index)}
-        <button type="button" class="run-action" onclick={perform}>{name}</button>
+      {#each runActions as { name, Icon, perform }, index (index)}
+        <button type="button" class="quiet run-action" onclick={perform}><Icon />{name}</button>
       {/each}
     {/if}
+  </div>
+  {#snippet menu()}
     <MoreMenu
       {showsRun}
       {inSandbox}
@@ -165,7 +166,7 @@
       }}
       first={stacked.current ? runButtons : undefined}
     />
-  </div>
+  {/snippet}
 </Bar>
 
 <style>
@@ -175,14 +176,13 @@
     align-items: center;
     gap: var(--space-2);
     min-width: 0;
+    margin-left: var(--space-2);
   }
   .title {
     overflow: hidden;
     text-overflow: ellipsis;
-  }
-  .title {
     padding: 2px 0 2px var(--space-3);
-    border-left: 1px solid var(--line2);
+    border-left: 1px solid var(--socket);
     font-size: var(--text-m);
     font-weight: 600;
     line-height: 1.4;
@@ -211,16 +211,12 @@
     line-clamp: 2;
   }
   .buttons {
+    gap: 0;
     margin-left: auto;
-  }
-  .icon svg {
-    display: block;
   }
   /* On a phone, the menu offers whatever is hidden here. */
   @media (width < 700px) {
-    .buttons {
-      gap: var(--space-1);
-    }
+    .word,
     .run-action,
     .model:not(.badge) {
       display: none;

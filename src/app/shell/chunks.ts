@@ -24,7 +24,7 @@ const sitePages: Partial<Record<ContentRoute['page'], PageChunk>> = {
   home: new Chunk(() => import('./HomePage.svelte')),
   library: new Chunk(() => import('./LearnPage.svelte')),
   teach: new Chunk(() => import('./TeachPage.svelte')),
-  'your-cluster': new Chunk(() => import('./YourClusterPage.svelte')),
+  'your-cluster': new Chunk(() => import('./OperatePage.svelte')),
   recap: new Chunk(() => import('./RecapPage.svelte')),
   chapter: new Chunk(() => import('./ChapterPage.svelte')),
 };

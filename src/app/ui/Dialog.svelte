@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import t from '#texts/common';
   import type { Snippet } from 'svelte';
   import { rememberFocus } from './keep-focus';
@@ -40,7 +41,7 @@
   <div class="flow">
     <header class="inline">
       <h2 id="dialog-title">{title}</h2>
-      <button type="button" aria-label={t().close} onclick={onclose}>×</button>
+      <button type="button" aria-label={t().close} onclick={onclose}><X /></button>
     </header>
     {@render children()}
   </div>

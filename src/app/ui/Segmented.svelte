@@ -49,7 +49,7 @@
     display: grid;
   }
   label + label {
-    border-left: 1px solid var(--line2);
+    border-left: 1px solid var(--socket);
   }
   input {
     position: absolute;
@@ -70,11 +70,11 @@
     text-align: center;
   }
   input:hover + span {
-    background: var(--isr);
+    background: var(--accent-bg);
   }
   input:checked + span {
     background: var(--ink);
-    color: var(--surface);
+    color: var(--on-ink);
     forced-color-adjust: none;
     print-color-adjust: exact;
   }

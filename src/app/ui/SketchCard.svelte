@@ -48,7 +48,7 @@
     max-height: 180px;
     padding: 4%;
     border-radius: var(--radius-m);
-    background: var(--isr);
+    background: var(--accent-bg);
     fill: none;
     stroke-width: 3;
     stroke-linecap: round;

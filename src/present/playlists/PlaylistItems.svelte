@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import t from '#texts/playlist';
   import { tick } from 'svelte';
   import {
@@ -138,7 +139,7 @@
             aria-label={t().remove(name)}
             onclick={() => void remove(at, item)}
           >
-            ×
+            <X />
           </button>
         {/if}
         <button

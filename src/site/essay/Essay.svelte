@@ -130,7 +130,7 @@
     justify-content: space-between;
     gap: var(--space-2);
     margin-bottom: var(--space-4);
-    background: var(--bg);
+    background: var(--stage);
     break-inside: avoid;
   }
   pre {

@@ -35,7 +35,7 @@
     padding: var(--space-4);
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
-    background: var(--bg);
+    background: var(--stage);
     break-inside: avoid;
   }
   .broad {
@@ -54,7 +54,7 @@
     position: absolute;
     right: var(--space-4);
     bottom: var(--space-5);
-    background: var(--surface);
+    background: var(--page);
   }
   button {
     position: absolute;

@@ -92,7 +92,7 @@
     display: none;
   }
   figure :global(svg) {
-    --isr: transparent;
+    --accent-bg: transparent;
     width: 100%;
     height: auto;
   }

@@ -178,7 +178,7 @@
   }
   .today {
     padding-left: var(--space-4);
-    border-left: 4px solid var(--line2);
+    border-left: 4px solid var(--socket);
   }
   .caption {
     font-weight: 600;

@@ -37,7 +37,7 @@
 <style>
   .prediction {
     margin-top: var(--space-6);
-    background: var(--isr);
+    background: var(--accent-bg);
     font-size: var(--text-l);
     break-inside: avoid;
   }

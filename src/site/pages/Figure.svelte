@@ -53,7 +53,7 @@
     padding: 10px;
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
-    background: var(--bg);
+    background: var(--stage);
     break-inside: avoid;
   }
   .picture {

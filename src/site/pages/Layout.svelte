@@ -25,7 +25,7 @@
 <style>
   .page {
     min-height: 100%;
-    background: var(--surface);
+    background: var(--page);
   }
   main {
     outline: none;

@@ -17,7 +17,7 @@
 </script>
 
 <svg xmlns="http://www.w3.org/2000/svg" {width} {height}>
-  <rect {width} {height} fill="var(--bg)" />
+  <rect {width} {height} fill="var(--stage)" />
   <g font-size="26" fill="var(--ink2)">
     <text x="40" y="54" font-weight="700" fill="var(--accent)">isrscope</text>
     <text x={width - 40} y="54" text-anchor="end">{label}</text>

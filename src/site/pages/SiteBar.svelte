@@ -18,11 +18,7 @@
 
 <style>
   .language {
-    margin-left: auto;
     padding: var(--space-3) 6px;
     color: var(--ink2);
-  }
-  .language + .language {
-    margin-left: 0;
   }
 </style>

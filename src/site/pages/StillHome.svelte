@@ -46,7 +46,7 @@
     inset: 0;
     display: flex;
     flex-direction: column;
-    background: var(--bg);
+    background: var(--stage);
   }
   :global(html[data-player]) div {
     display: none;

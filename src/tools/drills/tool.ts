@@ -19,7 +19,12 @@ export const DRILL_MINUTES = 3;
 
 export const tool: Tool = {
   routes: [
-    { page: 'drills', title: () => t().title, section: 'drills', minutesInTalk: DRILL_MINUTES },
+    {
+      page: 'drills',
+      title: () => t().title,
+      section: 'your-cluster',
+      minutesInTalk: DRILL_MINUTES,
+    },
     { page: 'homework', title: () => t().homeworkTitle, section: 'teach' },
     { page: 'submission', title: () => t().submissionTitle, section: 'teach' },
     { page: 'grade', title: () => t().gradeTitle, section: 'teach' },

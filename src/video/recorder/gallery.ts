@@ -129,20 +129,20 @@ for (const button of document.querySelectorAll('[data-at]')) {
 
 const STYLE = `
 :root { color-scheme: light dark; font: 16px/1.5 Inter, system-ui, sans-serif; }
-body { margin: 0; background: #f7f8fa; color: #16202c; }
+body { margin: 0; background: #f1f3f9; color: #141b34; }
 main { max-width: 1000px; margin: 0 auto; padding: 24px 20px 60px; }
-article { margin: 32px 0; padding: 20px; border: 1px solid #c5ced8; border-radius: 12px; background: #fff; }
+article { margin: 32px 0; padding: 20px; border: 1px solid #e2e7f1; border-radius: 12px; background: #fff; }
 h2 { margin: 0; font-size: 21px; }
 video, img { display: block; width: 100%; height: auto; max-height: 90vh; object-fit: contain; background: #000; border-radius: 8px; }
 ol { display: flex; flex-wrap: wrap; gap: 6px; margin: 12px 0; padding: 0; list-style: none; }
 ol[hidden] { display: none; }
-button { min-height: 44px; padding: 6px 14px; border: 1px solid #7d8996; border-radius: 8px; background: none; color: inherit; font: inherit; cursor: pointer; }
-a { color: #2457d6; }
-:focus-visible { outline: 3px solid #2457d6; outline-offset: 2px; }
+button { min-height: 44px; padding: 6px 14px; border: 1px solid #7f89a3; border-radius: 8px; background: none; color: inherit; font: inherit; cursor: pointer; }
+a { color: #3b4fe0; }
+:focus-visible { outline: 3px solid #3b4fe0; outline-offset: 2px; }
 .hidden { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 @media (prefers-color-scheme: dark) {
-  body { background: #0d1218; color: #e9eef4; }
-  article { background: #151c24; border-color: #3a4758; }
-  a { color: #7aa2ff; }
-  :focus-visible { outline-color: #7aa2ff; }
+  body { background: #0a0e1d; color: #eef1fb; }
+  article { background: #11162a; border-color: #2c3660; }
+  a { color: #8b9bff; }
+  :focus-visible { outline-color: #8b9bff; }
 }`;

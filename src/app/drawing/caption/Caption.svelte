@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { foreign } from '#i18n/format';
@@ -223,7 +225,7 @@
           else back.perform();
         }}
       >
-        <span aria-hidden="true">‹</span>
+        <ChevronLeft />
         {back?.label ?? t().backButton}
       </button>
       {#if story.awaited !== null && givenNext === undefined && prompt === undefined}
@@ -242,7 +244,8 @@
           else if (!atEnd) player.playToNextStop();
         }}
       >
-        {next?.label ?? t().nextButton} <span aria-hidden="true">›</span>
+        {next?.label ?? t().nextButton}
+        <ChevronRight />
       </button>
     </div>
   </div>
@@ -252,7 +255,7 @@
   .caption {
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) minmax(300px, min-content);
-    background: var(--surface);
+    background: var(--page);
     border-top: 1px solid var(--line);
   }
   .caption:focus-visible,
@@ -371,7 +374,7 @@
     }
     .controls {
       padding: 4px 14px;
-      background: var(--surface);
+      background: var(--page);
     }
     .buttons button {
       min-height: 44px;
@@ -433,7 +436,7 @@
       position: sticky;
       bottom: var(--covered, 0);
       /* A text that goes on under the buttons fades out. */
-      box-shadow: 0 -2px 3px var(--surface);
+      box-shadow: 0 -2px 3px var(--page);
     }
   }
 </style>

@@ -24,7 +24,7 @@
   samp {
     padding: 1px 5px;
     border-radius: var(--radius-s);
-    background: var(--isr);
+    background: var(--accent-bg);
     color: var(--ink);
     font: var(--text-xs) var(--mono);
   }

@@ -208,7 +208,7 @@
     text-rendering: geometricPrecision;
   }
   .changed {
-    fill: var(--surface);
+    fill: var(--card);
     stroke: var(--accent);
     stroke-opacity: 0.25;
     stroke-width: 5;

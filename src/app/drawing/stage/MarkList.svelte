@@ -132,7 +132,13 @@
           {:else if name === 'leader' || name === 'deposed'}
             <Icon name={name === 'leader' ? 'crown' : 'hollow-crown'} x={32} y={22} />
           {:else if name === 'enclosure'}
-            <rect {...wide} rx="8" fill="var(--isr)" stroke="var(--accent)" stroke-width="2" />
+            <rect
+              {...wide}
+              rx="8"
+              fill="var(--accent-bg)"
+              stroke="var(--accent)"
+              stroke-width="2"
+            />
           {:else if name === 'pending'}
             <rect
               {...wide}
@@ -205,7 +211,7 @@
             <Icon name="disk" x={32} y={21} />
             <text x="32" y="28" font-size="14" text-anchor="middle" fill="var(--ink)">1</text>
           {:else if name === 'key'}
-            <rect {...wide} rx="12" fill="var(--bg)" stroke="var(--ink2)" />
+            <rect {...wide} rx="12" fill="var(--stage)" stroke="var(--ink2)" />
             <path
               d="M31 21a3 3 0 1 0-6 0a3 3 0 1 0 6 0h8v4m-3-4v3"
               fill="none"
@@ -220,8 +226,8 @@
               width="42"
               height="16"
               rx="5"
-              fill="var(--surface)"
-              stroke="var(--line2)"
+              fill="var(--card)"
+              stroke="var(--wire)"
             />
           {:else if name === 'load'}
             <path d="M8 21h48" stroke="var(--line)" stroke-width="8" />

@@ -109,7 +109,7 @@
       {...band}
       rx="16"
     />{/each}
-  <path d={enclosure} fill="var(--isr)"><title>{t().enclosure}</title></path>
+  <path d={enclosure} fill="var(--accent-bg)"><title>{t().enclosure}</title></path>
   <g pointer-events="none">
     {#each lanes as { brokerId, box } (brokerId)}
       <rect
@@ -118,7 +118,7 @@
         width={box.width}
         height={box.height}
         rx={rowRadius(box)}
-        fill="var(--surface)"
+        fill="var(--card)"
         stroke="var(--line)"
       />
     {/each}

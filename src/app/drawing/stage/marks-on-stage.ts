@@ -9,7 +9,7 @@ const toned = (tone: string): string => `.${tone}, [fill*="--${tone}"], [stroke*
 /** For each entry of the legend, the CSS selector that finds its mark in a drawn stage. */
 const SELECTORS: Readonly<Record<MarkName, string>> = {
   ok: toned('ok'),
-  warn: `${toned('warn')}, ${toned('amber')}`,
+  warn: `${toned('warn')}, ${toned('warn-mark')}`,
   bad: toned('bad'),
   epochs: `${testId('record')} ${testId('epoch')}, [stroke="var(--e1)"], [stroke="var(--e2)"]`,
   // Until a lesson has introduced commits, all records are solid, so a solid record alone does not mean "committed".

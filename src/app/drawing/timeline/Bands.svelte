@@ -90,7 +90,7 @@
     height: 100%;
     border: 1px solid var(--ink3);
     border-radius: var(--radius-s);
-    background: var(--fill, var(--surface));
+    background: var(--fill, var(--page));
     font-weight: 500;
   }
   /* The playhead passes behind the words. */
@@ -101,13 +101,13 @@
     background: inherit;
   }
   .in-isr {
-    --fill: var(--isr);
+    --fill: var(--accent-bg);
     border-color: var(--accent);
   }
   /* A known epoch has its own hue instead. */
   .leader {
     --fill: var(--ink2);
-    color: var(--surface);
+    color: var(--on-ink);
     border-color: var(--fill);
   }
   .paused,
@@ -116,7 +116,7 @@
   }
   .out-of-sync {
     --fill: var(--line);
-    border-color: var(--line2);
+    border-color: var(--socket);
     color: var(--ink);
   }
   .stopped,
@@ -164,6 +164,6 @@
   }
   .hidden span:not(:empty) {
     padding: 3px 6px;
-    background: var(--surface);
+    background: var(--page);
   }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { branchButtons, branchName, branchPoints } from './layout/branches';
@@ -20,7 +21,7 @@
 
 <div class:stacked>
   <div class="list">
-    <span aria-hidden="true">{t().branchCount(run.family.length - 1)} ▾</span>
+    <span aria-hidden="true">{t().branchCount(run.family.length - 1)} <ChevronDown /></span>
     <select
       aria-label={t().branchList}
       value={run.runId}

@@ -74,12 +74,12 @@
   }
   rect {
     fill: var(--bad);
-    stroke: var(--surface);
+    stroke: var(--card);
     stroke-width: 1.5;
   }
   path {
     fill: none;
-    stroke: var(--surface);
+    stroke: var(--card);
     stroke-width: 2;
     stroke-linecap: round;
   }

@@ -27,7 +27,7 @@
     fill: currentColor;
   }
   .play:hover {
-    box-shadow: 0 0 0 4px var(--isr);
+    box-shadow: 0 0 0 4px var(--accent-bg);
   }
   svg {
     width: 24px;

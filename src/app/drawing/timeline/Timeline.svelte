@@ -36,7 +36,7 @@
     position: relative;
     display: grid;
     min-height: 104px;
-    background: var(--surface);
+    background: var(--page);
     color: var(--ink2);
     font-size: var(--text-xs);
     user-select: none;

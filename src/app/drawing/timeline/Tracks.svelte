@@ -185,7 +185,7 @@
     height: 20px;
     border: 2px solid var(--ink);
     border-radius: 50%;
-    background: var(--surface);
+    background: var(--page);
   }
   .slider {
     z-index: 2;
@@ -221,7 +221,7 @@
     padding: 3px var(--space-2);
     border-radius: var(--radius-m);
     background: var(--ink);
-    color: var(--surface);
+    color: var(--on-ink);
     pointer-events: none;
   }
 </style>

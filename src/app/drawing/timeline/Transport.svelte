@@ -191,7 +191,7 @@
     cursor: pointer;
   }
   select:hover {
-    border-color: var(--line2);
+    border-color: var(--socket);
   }
   .live {
     display: flex;
@@ -231,7 +231,7 @@
     fill: none;
   }
   .frames [aria-disabled='true'] {
-    color: var(--line2);
+    color: var(--socket);
     cursor: default;
   }
   /* The speed list is 44 px high on small screens. */

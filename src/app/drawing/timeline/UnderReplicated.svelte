@@ -61,7 +61,7 @@
     text-anchor: end;
   }
   .axis {
-    stroke: var(--line2);
+    stroke: var(--wire);
     stroke-width: 1.5;
   }
   .area {

@@ -100,7 +100,7 @@
     stroke-linecap: round;
   }
   [aria-disabled='true'] {
-    color: var(--line2);
+    color: var(--socket);
     cursor: default;
   }
   /* Only two fit at a finger's size. */

@@ -45,7 +45,7 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     padding: 10px var(--space-3);
     border-radius: var(--radius-l);
-    background: var(--surface);
+    background: var(--page);
   }
   /* The article has asked the question already. */
   .panel :global(h2) {

@@ -46,7 +46,7 @@
   .picture {
     aspect-ratio: 860 / 320;
     border-radius: var(--radius-m);
-    background: var(--bg);
+    background: var(--stage);
     contain: strict;
   }
   .picture :global(svg.stage) {

@@ -65,7 +65,7 @@
     fill: var(--ink);
   }
   path {
-    stroke: var(--surface);
+    stroke: var(--card);
     stroke-width: 1.8;
     stroke-linecap: round;
   }

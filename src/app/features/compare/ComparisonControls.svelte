@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { ComparisonInfo } from '#worker/protocol/index';
   import type { ComparedMoment } from './compared-moments';
   import { timeText, type ComparisonCaption } from './layout/caption';
@@ -75,7 +77,7 @@
           comparison.jumpToDifference(-1);
         }}
       >
-        <span aria-hidden="true">‹</span>
+        <ChevronLeft />
         {t().previousDifferenceButton}
       </button>
       <button
@@ -86,7 +88,8 @@
           comparison.jumpToDifference(1);
         }}
       >
-        {t().nextDifferenceButton} <span aria-hidden="true">›</span>
+        {t().nextDifferenceButton}
+        <ChevronRight />
       </button>
     {/if}
   </div>
@@ -141,8 +144,8 @@
     align-items: center;
     gap: 2px var(--space-4);
     padding: var(--space-1) var(--space-4);
-    border-top: 1px solid var(--line2);
-    background: var(--surface);
+    border-top: 1px solid var(--socket);
+    background: var(--page);
   }
   .caption {
     align-content: center;

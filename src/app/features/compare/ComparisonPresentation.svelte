@@ -107,7 +107,7 @@
   .screen {
     position: fixed;
     inset: 0;
-    background: var(--bg);
+    background: var(--stage);
   }
   .black {
     background: #000;

@@ -86,13 +86,13 @@
     grid-row: span 3;
     grid-template: subgrid / minmax(0, 1fr);
     overflow: hidden;
-    border: 1px solid var(--line2);
+    border: 1px solid var(--socket);
     border-radius: var(--radius-l);
   }
   header {
     padding: 2px var(--space-3);
     border-bottom: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
   }
   h2 {
     font-size: var(--text-m);

@@ -79,12 +79,12 @@
     display: grid;
     grid-template: minmax(0, 1fr) auto / repeat(2, minmax(0, 1fr));
     overflow: hidden;
-    background: var(--bg);
+    background: var(--stage);
     color: var(--ink);
     font: calc(20 * var(--u)) / 1.25 var(--sans);
   }
   section + section {
-    border-left: 1px solid var(--line2);
+    border-left: 1px solid var(--socket);
   }
   h2 {
     display: flex;
@@ -97,8 +97,8 @@
     grid-column: 1 / -1;
     grid-template: minmax(0, 1fr) calc(38 * var(--u)) / minmax(0, 1fr);
     padding-inline: calc(24 * var(--u));
-    border-top: 1px solid var(--line2);
-    background: var(--surface);
+    border-top: 1px solid var(--socket);
+    background: var(--page);
   }
   .caption,
   .timeline {

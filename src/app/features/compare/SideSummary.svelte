@@ -39,6 +39,6 @@
   p {
     padding: var(--space-1) var(--space-3);
     border-top: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
   }
 </style>

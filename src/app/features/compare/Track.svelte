@@ -31,7 +31,7 @@
     width: 100%;
     height: 0.4em;
     border-radius: 0.2em;
-    background: var(--line2);
+    background: var(--socket);
     forced-color-adjust: none;
   }
   i {
@@ -44,7 +44,7 @@
     height: 100%;
     translate: 0 -50%;
     border-radius: inherit;
-    background: color-mix(in srgb, var(--ink2) 45%, var(--surface));
+    background: color-mix(in srgb, var(--ink2) 45%, var(--page));
   }
   .step {
     width: 0.7em;
@@ -57,7 +57,7 @@
     height: 0.75em;
     rotate: 45deg;
     background: var(--ink2);
-    outline: 1px solid var(--surface);
+    outline: 1px solid var(--page);
   }
   .first {
     width: 1.05em;

@@ -14,10 +14,8 @@
   let report = $state.raw<DebriefReport | null>(null);
   let hasFailed = $state(false);
   const { headline, earlierMs, among } = $derived(report?.debrief ?? shown.debrief);
-  let isUnfolded = $state(false);
   const account = $derived(report?.account ?? null);
   const remedy = $derived(report?.remedy ?? null);
-  const showsRemedy = $derived(remedy !== null && isUnfolded);
   const isBusy = $derived(report?.isDone !== true && !hasFailed);
 
   // Keeps the worker's replays going while the debrief is open.
@@ -67,7 +65,7 @@
       {#if account?.mechanism}{account.mechanism}
       {:else if account === null && isBusy}{t().findingCauses}{/if}
     </p>
-    <details bind:open={isUnfolded}>
+    <details>
       <summary>{t().details}</summary>
       {#if account !== null}
         <p>{paragraph(account.outcomes)}</p>
@@ -79,14 +77,10 @@
   <div class="next">
     <!-- A pane that scrolls must be reachable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div
-      class="advice stack"
-      role="status"
-      tabindex={account?.recovery || showsRemedy ? 0 : undefined}
-    >
+    <div class="advice stack" role="status" tabindex={account?.recovery || remedy ? 0 : undefined}>
       {#if account?.recovery}<p><b>{account.recovery}</b></p>{/if}
       {#if remedy !== null}
-        <p hidden={!showsRemedy}><b>{remedy.effect}</b> {remedy.price}</p>
+        <p><b>{remedy.effect}</b> {remedy.price}</p>
       {:else if account !== null && isBusy}
         <p aria-hidden="true">{t().checking}</p>
       {/if}
@@ -120,7 +114,7 @@
     grid-template: 100% / minmax(0, 1fr) min(30%, 400px);
     gap: 0 var(--space-5);
     padding: 0 var(--space-5);
-    background: var(--surface);
+    background: var(--page);
     border-top: 1px solid var(--line);
   }
   .story {

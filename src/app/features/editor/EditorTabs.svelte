@@ -224,7 +224,7 @@
       margin: auto calc(-1 * var(--space-4)) 0;
       padding: var(--space-1) var(--space-4);
       border-top: 1px solid var(--line);
-      background: var(--surface);
+      background: var(--page);
     }
   }
   .tabs :global([role='group']) {

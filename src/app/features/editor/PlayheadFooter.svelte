@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { getRunContext } from '../../run/context';
   import t from '#texts/editor';
 
@@ -14,7 +16,7 @@
     title={t().previousEvent}
     onclick={player.step.bind(player, -1)}
   >
-    ‹
+    <ChevronLeft />
   </button>
   <button type="button" class="primary" onclick={onaction}>{action}</button>
   <button
@@ -23,7 +25,7 @@
     title={t().nextEvent}
     onclick={player.step.bind(player, 1)}
   >
-    ›
+    <ChevronRight />
   </button>
 </footer>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { withQuestion } from '#lessons/edit';
   import { CHOICES_MAX, LESSON_TEXT_MAX } from '#lessons/lesson-limits';
   import type { ProbeValue, Question } from '#lessons/scenario';
@@ -80,7 +81,7 @@
                 replace({ ...question, choices: question.choices.toSpliced(index, 1) });
               }}
             >
-              ×
+              <X />
             </button>
           {/if}
         {/if}

@@ -62,7 +62,7 @@
     line-height: 1.3;
   }
   .open {
-    --line2: var(--accent);
+    --wire: var(--accent);
     color: var(--accent);
   }
   .open:focus-within :global(.card) {

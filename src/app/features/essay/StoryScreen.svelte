@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { MediaQuery } from 'svelte/reactivity';
   import { WIDE_FIGURES } from '../article/figure-size';
   import t from '#texts/essay';
@@ -63,7 +65,7 @@
       player.jump(direction);
     }}
   >
-    {direction === 1 ? '›' : '‹'}
+    {#if direction === 1}<ChevronRight />{:else}<ChevronLeft />{/if}
   </button>
 {/snippet}
 

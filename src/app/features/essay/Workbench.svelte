@@ -167,7 +167,7 @@
   }
   .days {
     position: relative;
-    background: var(--bg);
+    background: var(--stage);
   }
   .grid {
     display: grid;
@@ -230,7 +230,7 @@
       position: sticky;
       bottom: 0;
       padding-block: var(--space-2);
-      border-top: 1px solid var(--line2);
+      border-top: 1px solid var(--socket);
     }
     .design {
       margin-bottom: var(--space-2);

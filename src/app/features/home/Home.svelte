@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { COURSE } from '#content/course/order';
   import { getRunContext } from '../../run/context';
   import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
@@ -63,7 +64,7 @@
 <div>
   {#if visit !== null}
     <button type="button" class="large" data-testid="resume" onclick={onresume}>
-      <span class="muted">{t().resume} <span aria-hidden="true">›</span></span>
+      <span class="muted">{t().resume} <ChevronRight /></span>
       <span><b>{visit.title}</b> · {positionText(visit)}</span>
     </button>
   {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Snippet } from 'svelte';
   import { ONE_MINUTE } from '#content/one-minute';
   import { chosen } from '#i18n/texts';
@@ -13,7 +14,8 @@
   <div class="inline spread">
     <h2 id="one-minute-heading">{t().oneMinuteHeading}</h2>
     <a href="./{articlePath(ONE_MINUTE, chosen().language)}">
-      {t().oneMinuteArticle} <span aria-hidden="true">›</span>
+      {t().oneMinuteArticle}
+      <ChevronRight />
     </a>
   </div>
   <figure class="card flush" class:empty={children === undefined}>{@render children?.()}</figure>

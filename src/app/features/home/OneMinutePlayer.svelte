@@ -90,10 +90,10 @@
   .player {
     display: grid;
     grid-template: minmax(0, 1fr) auto auto auto / minmax(0, 1fr);
-    background: var(--surface);
+    background: var(--page);
   }
   .stage {
-    background: var(--bg);
+    background: var(--stage);
     contain: strict;
   }
   .caption {

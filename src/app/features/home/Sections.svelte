@@ -11,13 +11,6 @@
     teach: 'talk',
     'your-cluster': 'servers',
   } as const;
-  const links = $derived(
-    siteSections().map((section) =>
-      'summary' in section
-        ? section
-        : { ...section, sketch: SKETCH_OF[section.page], summary: t()[section.page] },
-    ),
-  );
 </script>
 
 <section class="stack" data-testid="next-steps">
@@ -26,8 +19,14 @@
     <a href={CLUSTER_SANDBOX_HASH}>{learn().clusterLink}</a>
   </div>
   <ul class="cards">
-    {#each links as { page, sketch, title, summary } (page)}
-      <SketchCard {sketch} {title} {summary} heading="h3" href="#/{page}" />
+    {#each siteSections() as { page, title } (page)}
+      <SketchCard
+        sketch={SKETCH_OF[page]}
+        {title}
+        summary={t()[page]}
+        heading="h3"
+        href="#/{page}"
+      />
     {/each}
   </ul>
 </section>

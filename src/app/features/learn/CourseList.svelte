@@ -83,7 +83,7 @@
   .number {
     width: 2em;
     border-radius: 50%;
-    background: var(--isr);
+    background: var(--accent-bg);
     color: var(--accent);
     font: 600 var(--text-s) / 2 var(--sans);
     text-align: center;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { chosen } from '#i18n/texts';
   import { essayPath } from '#input/article-path';
   import t from '#texts/learn';
@@ -11,14 +12,14 @@
 </script>
 
 <a class="card" href={root + essayPath(chosen().language)}>
-  <b>{t().essayTitle} <span aria-hidden="true">›</span></b>
+  <b>{t().essayTitle} <ChevronRight /></b>
   {t().essaySummary}
 </a>
 
 <style>
   .card {
     display: grid;
-    background: var(--isr);
+    background: var(--accent-bg);
     font-size: var(--text-m);
   }
   b {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import t from '#texts/learn';
   import type { RunSummary } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
@@ -52,7 +53,7 @@
             dialogs.open({ kind: 'confirm-delete', runId: own.runId });
           }}
         >
-          ×
+          <X />
         </button>
       </li>
     {:else}

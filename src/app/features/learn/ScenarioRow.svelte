@@ -76,7 +76,7 @@
   .note {
     margin-top: var(--space-1);
     padding-left: var(--space-2);
-    border-left: 2px solid var(--line2);
+    border-left: 2px solid var(--socket);
   }
   .facts {
     text-align: right;

@@ -13,7 +13,7 @@
 <style>
   path {
     fill: none;
-    stroke: var(--surface);
+    stroke: var(--card);
     stroke-width: 1.8;
     stroke-linecap: round;
     stroke-linejoin: round;

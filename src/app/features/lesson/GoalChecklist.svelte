@@ -44,6 +44,6 @@
   .done .box {
     border-color: var(--ok);
     background: var(--ok);
-    color: var(--surface);
+    color: var(--on-ink);
   }
 </style>

@@ -20,7 +20,7 @@
     {width}
     height="22"
     rx="11"
-    fill="var(--{isFilled ? 'accent' : 'surface'})"
+    fill="var(--{isFilled ? 'accent' : 'card'})"
     stroke="var(--ink)"
     stroke-width={isFilled ? 0 : 1.5}
     stroke-dasharray="4 3"

@@ -49,7 +49,7 @@
   .face {
     /* Not the accent, which a leader's number has. */
     fill: var(--ink);
-    stroke: var(--surface);
+    stroke: var(--card);
     stroke-width: 1.5;
   }
   .ring {
@@ -60,7 +60,7 @@
     animation: beckon 1.2s ease-out 3;
   }
   text {
-    fill: var(--surface);
+    fill: var(--card);
     font-size: 14px;
     font-weight: 600;
   }

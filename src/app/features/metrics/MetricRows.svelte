@@ -92,7 +92,7 @@
     font-weight: 700;
   }
   .changed {
-    background: var(--isr);
+    background: var(--accent-bg);
   }
   th,
   td {

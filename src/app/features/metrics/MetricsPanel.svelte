@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import t from '#texts/metrics';
   import { untrack } from 'svelte';
   import { METRIC_TILES_MAX } from '#core/subject';
@@ -121,7 +123,7 @@
             byHand = { ...byHand, [group.name]: !isOpen(group) };
           }}
         >
-          <span aria-hidden="true">{isOpen(group) ? '▾' : '▸'}</span>
+          {#if isOpen(group)}<ChevronDown />{:else}<ChevronRight />{/if}
           <span class:mono={group.isBeans} class="name" lang={group.isBeans ? 'en' : undefined}>
             {#each group.name.split(':') as part, place (place)}{place === 0 ? '' : ':'}<wbr
               />{part}{/each}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { metricTitle } from '#core/metric-name';
   import { METRIC_TILES_MAX } from '#core/subject';
   import { keepFocus } from '../../ui/keep-focus';
@@ -22,7 +23,8 @@
         onpin(name);
       }}
     >
-      {metricTitle(name)} <span aria-hidden="true">×</span>
+      {metricTitle(name)}
+      <X />
     </button>
   {/each}
 </div>

@@ -83,7 +83,7 @@
     place-items: center;
     outline: 3px dashed var(--accent);
     outline-offset: -14px;
-    background: color-mix(in srgb, var(--bg) 85%, transparent);
+    background: color-mix(in srgb, var(--stage) 85%, transparent);
     pointer-events: none;
   }
   p {

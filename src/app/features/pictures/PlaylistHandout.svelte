@@ -142,7 +142,7 @@
   }
   pre {
     margin-top: var(--space-2);
-    border: 1px solid var(--line2);
+    border: 1px solid var(--socket);
     background: none;
     font-variant-ligatures: none;
   }

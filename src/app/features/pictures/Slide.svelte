@@ -26,7 +26,7 @@
 <div role="img" aria-label={description} data-theme={theme}>
   <div inert>
     <svg viewBox="0 0 {width} {height}" style:aspect-ratio={width / height}>
-      <rect {width} {height} fill="var(--bg)" />
+      <rect {width} {height} fill="var(--stage)" />
       {#if charted === null}
         <Stage
           {moment}
@@ -44,7 +44,7 @@
           y={SLIDE_STAGE.height}
           {width}
           height={height - SLIDE_STAGE.height}
-          fill="var(--surface)"
+          fill="var(--card)"
         />
         <path d="M0 {SLIDE_STAGE.height}h{width}" stroke="var(--line)" />
       {/if}
@@ -68,7 +68,7 @@
     display: block;
     box-sizing: border-box;
     width: 100%;
-    border: 1px solid var(--line2);
+    border: 1px solid var(--socket);
     border-radius: var(--radius-m);
     /* Where Inter is missing, Arial has the closest widths. */
     font-family: Inter, 'isrscope marks', Arial, sans-serif;

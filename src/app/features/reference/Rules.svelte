@@ -44,7 +44,7 @@
   }
   .rule:focus-within {
     border-left-color: var(--accent);
-    background: var(--surface);
+    background: var(--page);
   }
   ul {
     gap: 0 var(--space-4);

@@ -156,7 +156,7 @@
     text-align: center;
   }
   .isCurrent {
-    background: var(--isr);
+    background: var(--accent-bg);
   }
   .changed {
     color: var(--ink);

@@ -117,6 +117,6 @@
     line-height: 12px;
     padding-inline: 2px;
     background: var(--ink);
-    color: var(--surface);
+    color: var(--on-ink);
   }
 </style>

@@ -130,7 +130,7 @@
     overflow: auto;
     overflow-anchor: none;
     scroll-padding-top: 72px;
-    border-block: 1px solid var(--line2);
+    border-block: 1px solid var(--socket);
   }
   table {
     table-layout: fixed;
@@ -145,11 +145,11 @@
     position: sticky;
     top: 0;
     z-index: 2;
-    background: var(--surface);
+    background: var(--page);
   }
   thead :global(th) {
     padding: var(--space-1) 2px;
-    border-bottom: 1px solid var(--line2);
+    border-bottom: 1px solid var(--socket);
     text-align: center;
     vertical-align: top;
     white-space: normal;
@@ -163,6 +163,6 @@
     position: sticky;
     left: 0;
     z-index: 1;
-    background: var(--surface);
+    background: var(--page);
   }
 </style>

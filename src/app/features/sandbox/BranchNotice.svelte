@@ -31,7 +31,7 @@
     justify-content: center;
     gap: 2px var(--space-3);
     padding: var(--space-1) var(--space-3);
-    background: var(--isr);
+    background: var(--accent-bg);
   }
   button {
     flex: none;

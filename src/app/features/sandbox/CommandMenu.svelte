@@ -9,6 +9,8 @@
 </script>
 
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { onMount, tick } from 'svelte';
   import { innerHeight, innerWidth } from 'svelte/reactivity/window';
   import { getRunContext } from '../../run/context';
@@ -217,7 +219,7 @@
       {#if level === 0}<div class="title fine" aria-hidden="true">{title}</div>
       {:else if isSheet || !canPoint}
         <button type="button" class="item back" tabindex="-1" onclick={collapse}>
-          <span><span aria-hidden="true">‹</span> {submenu?.label}</span>
+          <span><ChevronLeft /> {submenu?.label}</span>
         </button>
       {/if}
       <div
@@ -263,7 +265,7 @@
               else if (!hasPreview) void explain(id, currentTarget);
             }}
           >
-            <span {id}>{item.label}</span>{#if opens}<span aria-hidden="true">›</span>{/if}
+            <span {id}>{item.label}</span>{#if opens}<ChevronRight />{/if}
             {#if (description ?? unavailable) !== undefined}
               <small id="{id}-details" hidden={description === undefined && explained !== id}>
                 {description}
@@ -353,7 +355,7 @@
     padding-block: var(--space-2);
   }
   .active {
-    background: var(--isr);
+    background: var(--accent-bg);
   }
   [aria-disabled='true'] {
     color: var(--ink3);

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import CommandMenu from './CommandMenu.svelte';
   import type { MenuItem } from './menu-item';
 
@@ -9,13 +10,15 @@
     readonly items: () => readonly MenuItem[];
     /** The label alone would not say what the menu is. */
     readonly isNamedByTitle?: boolean;
+    readonly isQuiet?: boolean;
   }
-  const { label, title, items, isNamedByTitle = false }: Props = $props();
+  const { label, title, items, isNamedByTitle = false, isQuiet = false }: Props = $props();
   let anchor = $state.raw<DOMRect | null>(null);
 </script>
 
 <button
   type="button"
+  class:quiet={isQuiet}
   aria-label={isNamedByTitle ? title : undefined}
   aria-haspopup="menu"
   aria-expanded={anchor !== null}
@@ -25,7 +28,8 @@
     anchor = currentTarget.getBoundingClientRect();
   }}
 >
-  {label} <span aria-hidden="true">▾</span>
+  {label}
+  <ChevronDown />
 </button>
 {#if anchor !== null}
   <CommandMenu

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { onMount } from 'svelte';
   import { paragraph } from '#i18n/words';
   import { getRunContext } from '../../run/context';
@@ -37,7 +38,7 @@
     </div>
     {#if error === null}
       <button type="button" aria-label={t().hideButton} onclick={() => (lesson.problems = [])}>
-        ×
+        <X />
       </button>
     {/if}
   </div>
@@ -46,8 +47,8 @@
 <style>
   .banner {
     padding: var(--space-1) var(--space-4);
-    background: var(--isr);
-    border-bottom: 1px solid var(--line2);
+    background: var(--accent-bg);
+    border-bottom: 1px solid var(--socket);
   }
   .bad {
     background: var(--bad-bg);

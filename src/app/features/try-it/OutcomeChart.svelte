@@ -23,7 +23,7 @@
 
 <g font-size={CHART_FONT.size} text-anchor="middle" fill="var(--ink2)">
   {#each layout.bands as { box, tone }, at (at)}
-    <rect {...box} fill="var(--{tone === undefined ? 'bg' : `${tone}-bg`})" />
+    <rect {...box} fill="var(--{tone === undefined ? 'stage' : `${tone}-bg`})" />
     {#if at > 0}<rect
         x={box.x}
         y={2 * NAME_LINE + 6}
@@ -33,7 +33,7 @@
       />{/if}
   {/each}
   {#each layout.yTicks as { y, text }, at (at)}
-    <rect {...plot} {y} height="1" fill="var(--line2)" opacity="0.6" />
+    <rect {...plot} {y} height="1" fill="var(--wire)" opacity="0.6" />
     <text x={plot.x - 6} y={y + 5} text-anchor="end">{text}</text>
   {/each}
   {#each questionMarksOf(layout, marker) as { x, y }, at (at)}
@@ -75,7 +75,7 @@
       cy={marker.y}
       r="7"
       fill="var(--accent)"
-      stroke="var(--surface)"
+      stroke="var(--card)"
       stroke-width="2"
     />
     <rect

@@ -63,7 +63,7 @@
   x={FIGURE_STAGE.width}
   width={FIGURE.width - FIGURE_STAGE.width}
   height={FIGURE.height}
-  fill="var(--surface)"
+  fill="var(--card)"
 />
 <path d="M{FIGURE_STAGE.width} 0v{FIGURE.height}" stroke="var(--line)" />
 <g transform="translate({PANEL.x})" fill="var(--ink2)" data-testid="try-figure">
@@ -87,7 +87,7 @@
   >
     <line x1={thumbX} x2={layout.xOf(slider.values.length - 1)} stroke="var(--ink3)" />
     <line x1={layout.xOf(0)} x2={thumbX} />
-    <circle cx={thumbX} r="12" fill="var(--surface)" stroke-width="3" />
+    <circle cx={thumbX} r="12" fill="var(--card)" stroke-width="3" />
   </g>
   <g font-weight="600" fill="var(--accent)">{@render block(figure.slider)}</g>
   {@render block(figure.option)}

@@ -178,7 +178,7 @@
     display: flex;
     flex-direction: column;
     min-width: 0;
-    background: var(--surface);
+    background: var(--page);
   }
   h2,
   p {
@@ -266,7 +266,7 @@
     height: var(--thumb);
     border: 3px solid var(--accent);
     border-radius: 50%;
-    background: var(--surface);
+    background: var(--page);
   }
   input::-moz-range-thumb {
     box-sizing: border-box;
@@ -274,7 +274,7 @@
     height: var(--thumb);
     border: 3px solid var(--accent);
     border-radius: 50%;
-    background: var(--surface);
+    background: var(--page);
   }
   input:focus-visible::-webkit-slider-thumb {
     outline: 3px solid var(--ink);

@@ -361,7 +361,7 @@
     grid-template-columns: 100%;
     min-width: 0;
     padding: var(--space-2) 14px;
-    background: var(--surface);
+    background: var(--page);
   }
   /* Its size follows from the room alone: what is drawn in it never moves the rest. */
   .stage {
@@ -372,7 +372,7 @@
   .panel {
     padding: var(--space-3) var(--space-4) var(--space-4);
     border-top: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
   }
   /* Its length changes from frame to frame, and the frame's height must not. */
   .resizes .panel {

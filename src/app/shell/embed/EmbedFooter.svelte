@@ -58,7 +58,7 @@
     min-height: 32px;
     padding: 3px 14px;
     border-top: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
     font-size: var(--text-xs);
   }
   h1 {

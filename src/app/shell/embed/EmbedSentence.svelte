@@ -120,7 +120,7 @@
 <style>
   .sentence {
     min-width: 0;
-    background: var(--surface);
+    background: var(--page);
   }
   .sentence:focus-visible {
     outline-offset: -2px;

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { TRY_LABEL } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
   import t from '#texts/embed';
@@ -36,7 +38,7 @@
 
 <div class="steps" role="group" aria-label={t().steps}>
   <button type="button" aria-disabled={atStart} onclick={back}>
-    <span aria-hidden="true">‹</span>
+    <ChevronLeft />
     {lessonEnding().backButton}
   </button>
   <p role="status" data-testid="step-counter">
@@ -52,7 +54,7 @@
     onclick={next}
   >
     {isTryItNext ? lessonEnding().tryIt : lessonEnding().nextButton}
-    <span aria-hidden="true">›</span>
+    <ChevronRight />
   </button>
 </div>
 
@@ -65,7 +67,7 @@
     align-items: center;
     align-content: center;
     padding: 6px 14px var(--space-2);
-    background: var(--surface);
+    background: var(--page);
   }
   p {
     color: var(--ink2);

@@ -20,7 +20,7 @@
 <style>
   .embedded-timeline {
     border-top: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
     overflow: hidden;
   }
 </style>

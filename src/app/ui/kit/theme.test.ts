@@ -67,13 +67,18 @@ describe.each([
   });
 
   test.each(EPOCH_HUES)('%s has the contrast of a mark, and its text is readable', (hue) => {
-    for (const behind of ['bg', 'surface', 'isr'])
+    for (const behind of ['page', 'stage', 'card', 'accent-bg'])
       expect(contrast(colour(hue), colour(behind)), behind).toBeGreaterThanOrEqual(3);
-    expect(contrast(colour(hue), colour(`on-${hue}`))).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(colour(hue), colour('on-epoch'))).toBeGreaterThanOrEqual(4.5);
+  });
+
+  test.each(['ink', 'ink2', 'accent'])('%s is readable on every surface', (name) => {
+    for (const behind of ['page', 'stage', 'card', 'well', 'button', 'accent-bg'])
+      expect(contrast(colour(name), colour(behind)), behind).toBeGreaterThanOrEqual(4.5);
   });
 
   test.each(OUTCOMES)('%s has the contrast of text', (name) => {
-    for (const behind of ['bg', 'surface', 'isr', `${name}-bg`])
+    for (const behind of ['page', 'stage', 'card', 'accent-bg', `${name}-bg`])
       expect(contrast(colour(name), colour(behind)), behind).toBeGreaterThanOrEqual(4.5);
   });
 

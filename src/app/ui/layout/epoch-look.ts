@@ -15,5 +15,5 @@ export interface EpochLook {
 /** Without `coloursEpochs`, every epoch has the hue of epoch 0. */
 export function epochLook(epoch: LeaderEpoch, coloursEpochs = true): EpochLook {
   const hue = `e${coloursEpochs ? epoch % EPOCH_HUES.length : 0}`;
-  return { hue, fill: `var(--${hue})`, onFill: `var(--on-${hue})` };
+  return { hue, fill: `var(--${hue})`, onFill: 'var(--on-epoch)' };
 }

@@ -2,13 +2,13 @@
 import { crownPath } from './crown-path';
 
 export const PAINTS = {
-  paper: { fill: 'var(--surface)', stroke: 'var(--ink3)', 'stroke-width': 1.2 },
+  paper: { fill: 'var(--card)', stroke: 'var(--ink3)', 'stroke-width': 1.2 },
   record: { fill: 'var(--e0)' },
   solid: { fill: 'var(--accent)' },
-  plain: { stroke: 'var(--line2)' },
+  plain: { stroke: 'var(--wire)' },
   accent: { stroke: 'var(--accent)' },
   ok: { stroke: 'var(--ok)' },
-  amber: { stroke: 'var(--amber)' },
+  amber: { stroke: 'var(--warn-mark)' },
   bad: { stroke: 'var(--bad)' },
 };
 export type Paint = keyof typeof PAINTS;

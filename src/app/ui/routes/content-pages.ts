@@ -4,13 +4,10 @@ import t from '#texts/routes';
 
 /** The sections of the site, in the order of the top bar. Each is named by the first part of its hash. One that only lists tools needs a tool. */
 export function siteSections() {
-  return [
-    ...(['library', 'sandbox'] as const).map((page) => ({ page, title: t()[page] })),
-    ...toolLinks().filter(({ page, section }) => section === page),
-    ...(['teach', 'your-cluster'] as const).map((page) => ({ page, title: t()[page] })),
-  ].filter(
-    ({ page }) => page !== 'your-cluster' || toolLinks().some(({ section }) => section === page),
-  );
+  const hasTools = toolLinks().some(({ section }) => section === 'your-cluster');
+  return (['library', 'sandbox', 'teach', 'your-cluster'] as const)
+    .filter((page) => page !== 'your-cluster' || hasTools)
+    .map((page) => ({ page, title: t()[page] }));
 }
 
 /** The section in which a page is found. */

@@ -12,7 +12,7 @@ export interface ContentRoute {
     | 'library'
     /** `#/teach`: Talks, videos, your own lessons, embeds and homework. */
     | 'teach'
-    /** `#/your-cluster`: The tools for a real cluster. */
+    /** `#/your-cluster`: Operate: the drills, the check and the log reader. */
     | 'your-cluster'
     /** `#/chapter`: MiniKafka's experiment, exercises and scenarios. */
     | 'chapter'

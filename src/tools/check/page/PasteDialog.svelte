@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { SETTING_NAMES } from '../link-settings';
   import type { Finding } from '../settings-text/findings';
   import { placeText, resolveSettings } from '../settings-text/read-settings';
@@ -92,7 +93,7 @@
                 files = files.filter((other) => other !== file);
               }}
             >
-              ×
+              <X />
             </button>
           </li>
         {/each}

@@ -105,12 +105,12 @@
   section {
     overflow: hidden;
     border-radius: var(--radius-l);
-    outline: 1px solid var(--line2);
-    background: var(--surface);
+    outline: 1px solid var(--socket);
+    background: var(--page);
   }
   .stage {
     position: relative;
-    background: var(--bg);
+    background: var(--stage);
   }
   p {
     margin: var(--space-2) var(--space-4);

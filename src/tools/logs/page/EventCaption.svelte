@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { ExplainedEvent } from '../explain/explanation';
   import { paragraph } from '#i18n/words';
   import type { Player } from '#app/run/player.svelte.ts';
@@ -24,7 +26,7 @@
           player.step(-1);
         }}
       >
-        <span aria-hidden="true">‹</span>
+        <ChevronLeft />
         {t().backButton}
       </button>
       <button
@@ -36,7 +38,8 @@
           player.step(1);
         }}
       >
-        {t().nextButton} <span aria-hidden="true">›</span>
+        {t().nextButton}
+        <ChevronRight />
       </button>
     {/if}
   </div>
@@ -51,7 +54,7 @@
     min-height: 124px;
     padding: var(--space-2) var(--space-5);
     border-top: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
     font-size: var(--text-m);
   }
   .text {

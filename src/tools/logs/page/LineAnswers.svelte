@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { answersIn, isQuestion } from '../cluster/story/answers';
   import t from '#texts/line-answers';
   import { paragraph } from '#i18n/words';
@@ -26,7 +27,8 @@
             {paragraph(ties)}
             {#if example !== null && incident.partitions.ids.length > 1}
               <PartitionLink {incident} partition={example} describedBy="{id}-{at}">
-                {clusterPage().showOneLink} <span aria-hidden="true">›</span>
+                {clusterPage().showOneLink}
+                <ChevronRight />
               </PartitionLink>
             {/if}
           </p>

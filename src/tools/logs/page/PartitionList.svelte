@@ -95,7 +95,7 @@
     position: relative;
   }
   tbody tr:hover {
-    background: var(--isr);
+    background: var(--accent-bg);
   }
   /* The whole row is the link's target. */
   a::after {

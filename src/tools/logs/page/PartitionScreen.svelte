@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { PartitionEvidence } from '../evidence';
@@ -104,7 +105,7 @@
   <header class="inline">
     {#if !isAlone}
       <a href={incident.hash}>
-        <span aria-hidden="true">‹</span>
+        <ChevronLeft />
         {incident.choices.tab === 'partitions'
           ? t().allPartitionsLink(incident.partitions.ids.length)
           : t().clusterLink}
@@ -197,7 +198,7 @@
     gap: var(--space-1) var(--space-4);
     padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
   }
   h1 {
     font-size: var(--heading-s);
@@ -220,7 +221,7 @@
   }
   section {
     border-left: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--page);
   }
   .summary {
     grid-area: summary;

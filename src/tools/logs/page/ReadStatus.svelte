@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import ReloadButton from '#app/ui/ReloadButton.svelte';
   import common from '#texts/common';
   import { loadFailed, logs } from './logs.svelte';
@@ -30,7 +31,7 @@
       {#if problem === loadFailed}<ReloadButton />{/if}
       {#if problem === null && unrecognised !== null}<ReadCounts evidence={unrecognised} />{/if}
     </div>
-    <button type="button" aria-label={common().close} onclick={logs.dismiss}>×</button>
+    <button type="button" aria-label={common().close} onclick={logs.dismiss}><X /></button>
   </div>
 {/if}
 

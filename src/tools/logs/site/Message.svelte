@@ -39,7 +39,7 @@
   samp {
     display: block;
     margin-block: var(--space-4);
-    background: var(--bg);
+    background: var(--stage);
     font-size: var(--text-s);
   }
 </style>

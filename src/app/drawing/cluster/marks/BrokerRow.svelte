@@ -24,15 +24,15 @@
   <rect
     {...box}
     rx={Math.min(12, box.height / 5)}
-    fill="var(--{isDown ? 'down' : 'surface'})"
-    stroke="var(--{process === 'crashed' ? 'bad' : isDown ? 'ink3' : 'line2'})"
+    fill="var(--{isDown ? 'down' : 'card'})"
+    stroke="var(--{process === 'crashed' ? 'bad' : isDown ? 'ink3' : 'wire'})"
   />
   <Head head={row.head} {brokerId} down={isDown} />
   <Texts texts={row.texts} />
   {#each row.disks as { box: disk, trouble, texts }, dir (dir)}
     <path
       d={diskPath(disk)}
-      fill="var(--{trouble === null ? 'bg' : `${trouble}-bg`})"
+      fill="var(--{trouble === null ? 'stage' : `${trouble}-bg`})"
       stroke="var(--{trouble ?? 'ink2'})"
       stroke-width={trouble === null ? 1.3 : 2.2}
       data-testid="disk"

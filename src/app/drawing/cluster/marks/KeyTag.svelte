@@ -12,7 +12,7 @@
 
 <g pointer-events="none" aria-hidden="true" data-testid="key-tag">
   <g fill="none" stroke="var(--ink2)" stroke-width="1.5">
-    <rect {...box} rx={box.height / 2} fill="var(--bg)" stroke-width="1" />
+    <rect {...box} rx={box.height / 2} fill="var(--stage)" stroke-width="1" />
     <path d={KEY} transform="translate({box.x + 11} {text.y})" />
     <path d={arrow} />
   </g>

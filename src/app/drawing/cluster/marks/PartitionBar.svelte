@@ -23,7 +23,7 @@
     {takesFocus}
     onpress={onback}
   >
-    <rect {...button} rx="8" fill="var(--surface)" stroke="var(--accent)" />
+    <rect {...button} rx="8" fill="var(--card)" stroke="var(--accent)" />
     <Texts texts={[label]} />
   </PartitionButton>
 {/if}

@@ -66,7 +66,7 @@
     pointer-events: none;
   }
   g:hover > .ring {
-    stroke: var(--line2);
+    stroke: var(--wire);
   }
   g:focus-visible > .ring {
     stroke: var(--focus, var(--ink));

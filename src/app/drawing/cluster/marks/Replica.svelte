@@ -45,7 +45,7 @@
     height={slot.height - 2}
     rx="5"
     fill="none"
-    stroke="var(--line2)"
+    stroke="var(--wire)"
     stroke-dasharray="3 3"
   />
 {/if}

@@ -16,7 +16,7 @@
     {height}
     rx="4"
     opacity={batch.opacity}
-    fill="var(--surface)"
+    fill="var(--card)"
     stroke="var(--ink2)"
     stroke-width="1.5"
   />

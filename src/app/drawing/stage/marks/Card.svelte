@@ -28,7 +28,7 @@
       width={box.width + 10}
       height={box.height + 6}
       rx="6"
-      fill="var(--isr)"
+      fill="var(--accent-bg)"
       stroke="var(--accent)"
     />
   {:else}
@@ -61,7 +61,7 @@
       width={card.box.width}
       height={card.box.height}
       rx={Math.min(14, card.box.height / 4)}
-      fill="var(--surface)"
+      fill="var(--card)"
       stroke="var(--{outline})"
       stroke-width={outline === 'line' ? 1 : 2}
     />

@@ -39,7 +39,7 @@
   );
   const isLarge = $derived(Math.min(cell.box.width, cell.box.height) >= 46);
   const isTurning = $derived(look === 'hatched' && solid > 0);
-  const ink = $derived(look === 'solid' || (isTurning && solid > 0.5) ? `on-${hue}` : 'ink');
+  const ink = $derived(look === 'solid' || (isTurning && solid > 0.5) ? 'on-epoch' : 'ink');
 
   function baselineOf({ box, fontSize, corner }: Cell): number {
     // An epoch's hexagon sits on the corner, so only a sequence number pushes the value down.
@@ -115,10 +115,10 @@
     text-decoration: line-through;
   }
   .unstored rect {
-    fill: var(--surface);
+    fill: var(--card);
   }
   .stored rect {
-    fill: var(--line2);
+    fill: var(--wire);
     fill-opacity: 0.4;
   }
 </style>

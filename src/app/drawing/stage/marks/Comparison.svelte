@@ -17,7 +17,7 @@
   <rect
     {...comparison.box}
     rx={Math.min(14, comparison.box.height / 4)}
-    fill="var(--surface)"
+    fill="var(--card)"
     stroke="var(--{comparison.tone})"
     stroke-width={comparison.isQuiet ? 1 : 2}
   />

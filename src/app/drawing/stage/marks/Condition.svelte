@@ -26,8 +26,8 @@
     <rect {...box} x={box.x - 3} width={box.width * lit} rx="9" fill="var(--{fill})" />
   {/if}
   <g transform="translate({x} {y})" stroke-width="1.8" stroke-linecap="round">
-    <circle r="7" fill="var(--{isLit ? tone : 'surface'})" stroke="var(--{tone})" />
-    <path d={sign} fill="none" stroke="var(--{isLit ? 'surface' : tone})" />
+    <circle r="7" fill="var(--{isLit ? tone : 'card'})" stroke="var(--{tone})" />
+    <path d={sign} fill="none" stroke="var(--{isLit ? 'card' : tone})" />
   </g>
   <Texts {texts} />
 </g>

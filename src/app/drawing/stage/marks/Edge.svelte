@@ -24,7 +24,7 @@
   />
   {#if highWatermark !== null}
     <rect x={x - half} y={y + 9} width={2 * half} height="16" rx="4" fill="var(--ink2)" />
-    <text {x} y={y + 22} font-size="14" text-anchor="middle" fill="var(--surface)" class="mono">
+    <text {x} y={y + 22} font-size="14" text-anchor="middle" fill="var(--card)" class="mono">
       {highWatermark}
     </text>
   {/if}

@@ -28,7 +28,7 @@
   <Selectable {selection} {description} testId="fetch" {box} {tabindex}>
     <path
       d="M{box.x + 1.5} {box.y + 3}V{height / 2 - 7}q0 6 6 6H{width / 2 - 7.5}q6 0 6-6V{box.y + 3}"
-      fill="var(--surface)"
+      fill="var(--card)"
       stroke="var(--{tone})"
       stroke-width={height > 24 && status !== 'waiting' ? 2.6 : 2.2}
       stroke-dasharray={status === 'lost' ? '2 5' : undefined}
@@ -45,13 +45,7 @@
         fill="var(--ink)"
         data-testid="carried-watermark"
       />
-      <text
-        y={box.y + 13}
-        font-size="14"
-        font-weight="700"
-        text-anchor="middle"
-        fill="var(--surface)"
-      >
+      <text y={box.y + 13} font-size="14" font-weight="700" text-anchor="middle" fill="var(--card)">
         {highWatermark > 99 ? '' : highWatermark}
       </text>
     {/if}

@@ -12,7 +12,7 @@
     fetch.isRejected
       ? 'bad'
       : fetch.isConsumers
-        ? 'line2'
+        ? 'wire'
         : fetch.state === 'waiting'
           ? 'ink3'
           : 'ink',

@@ -8,7 +8,7 @@
   const { progress }: { progress: FollowerProgress } = $props();
 
   const { box, state: status, texts, description } = $derived(progress);
-  const color = $derived(status === 'slowest' ? 'var(--amber)' : 'var(--accent)');
+  const color = $derived(status === 'slowest' ? 'var(--warn-mark)' : 'var(--accent)');
 </script>
 
 <g
@@ -25,7 +25,7 @@
     width={box.width}
     height={box.height}
     rx={Math.min(3, box.height / 2)}
-    fill={status === 'outside' ? 'var(--surface)' : color}
+    fill={status === 'outside' ? 'var(--card)' : color}
     stroke={status === 'outside' ? color : undefined}
     stroke-dasharray={status === 'outside' ? '3 3' : undefined}
   />

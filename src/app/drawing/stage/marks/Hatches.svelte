@@ -15,7 +15,7 @@
     patternUnits="userSpaceOnUse"
     patternTransform="rotate(45)"
   >
-    <rect width="8" height="8" fill="var(--surface)" />
+    <rect width="8" height="8" fill="var(--card)" />
     <rect width="2.5" height="8" fill="var(--hatch, var(--{hue}))" opacity="0.28" />
   </pattern>
 {/each}

@@ -25,7 +25,7 @@
   cx={badge.x}
   cy={badge.y}
   r={badge.size}
-  fill="var(--{isFilled ? 'accent' : 'surface'})"
+  fill="var(--{isFilled ? 'accent' : 'card'})"
   stroke="var(--{isFilled ? 'accent' : sign === 'pause' ? 'warn' : down ? 'ink3' : 'ink'})"
   stroke-width={badge.size > 15 ? 2 : 1.5}
 />

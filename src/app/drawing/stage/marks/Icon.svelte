@@ -17,14 +17,14 @@
     crown: { d: CROWN, fill: 'var(--accent)', stroke: 'var(--accent)', 'stroke-width': 1.5 },
     'hollow-crown': {
       d: CROWN,
-      fill: 'var(--surface)',
+      fill: 'var(--card)',
       stroke: 'var(--ink2)',
       'stroke-width': 1.5,
     },
     cross: { d: 'M-5-5L5 5M5-5L-5 5', stroke: 'var(--bad)', 'stroke-width': 2.5 },
     disk: {
       d: 'M-8-8a8 2 0 0 1 16 0v15a8 2.5 0 0 1-16 0zM-8-8a8 1.5 0 0 0 16 0',
-      fill: 'var(--surface)',
+      fill: 'var(--card)',
       stroke: 'var(--ink2)',
       'stroke-width': 1.2,
     },

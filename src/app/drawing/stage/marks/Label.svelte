@@ -12,9 +12,9 @@
   const { label, titled = true }: Props = $props();
 
   const TINTS = {
-    ink: 'surface',
-    ink2: 'bg',
-    accent: 'isr',
+    ink: 'card',
+    ink2: 'stage',
+    accent: 'accent-bg',
     ok: 'ok-bg',
     warn: 'warn-bg',
     bad: 'bad-bg',
@@ -28,7 +28,7 @@
   const left = $derived(isRingAbove ? 0 : ringSize);
   const top = $derived(isRingAbove ? ringSize : 0);
   const fill = $derived(
-    look === 'flag' ? tone : look === 'tag' || look === 'plate' ? 'surface' : TINTS[tone],
+    look === 'flag' ? tone : look === 'tag' || look === 'plate' ? 'card' : TINTS[tone],
   );
   const middle = $derived((width + left) / 2);
   const baseline = $derived((height + top - (lines.length - 1) * LINE_HEIGHT) / 2 + 5);
@@ -42,7 +42,7 @@
       {height}
       rx="7"
       fill="var(--{fill})"
-      stroke="var(--{tone === 'ink2' || (look === 'note' && tone === 'ink') ? 'line2' : tone})"
+      stroke="var(--{tone === 'ink2' || (look === 'note' && tone === 'ink') ? 'wire' : tone})"
       stroke-width={look === 'plate' ? 0 : look === 'note' ? 1 : 1.5}
     />
   {:else if ring !== undefined}
@@ -56,7 +56,7 @@
       <path d={ringPath({ ...size, share: 1 })} fill="var(--ring, var(--line))" />
       <path
         d={ringPath({ ...size, share: ring })}
-        fill="var(--{tone === 'warn' ? 'amber' : tone})"
+        fill="var(--{tone === 'warn' ? 'warn-mark' : tone})"
       />
     </g>
   {/if}
@@ -70,7 +70,7 @@
       fill="var(--{look === 'flag'
         ? tone === 'accent'
           ? 'on-accent'
-          : 'surface'
+          : 'card'
         : (line.tone ?? 'ink')})"
     >
       {line.text}

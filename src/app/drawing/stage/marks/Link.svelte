@@ -65,7 +65,7 @@
     stroke="var(--{SIGNS[status].tone})"
     stroke-width={status === 'open' ? 1.2 : 2}
   >
-    <circle r={SIGN_RADIUS + Number(status === 'open')} fill="var(--surface)" />
+    <circle r={SIGN_RADIUS + Number(status === 'open')} fill="var(--card)" />
     <path
       d={link.direction === undefined ? SIGNS[status].d : ONE_WAY}
       transform="rotate({link.direction ?? 0})"
@@ -85,7 +85,7 @@
     stroke-linecap: round;
   }
   .open circle {
-    stroke: var(--line2);
+    stroke: var(--wire);
   }
   @media (hover: hover) {
     :global(g:hover) > .wire {

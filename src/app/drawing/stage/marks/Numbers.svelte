@@ -22,7 +22,7 @@
         {width}
         {height}
         rx={height / 2}
-        fill="var(--surface)"
+        fill="var(--card)"
         stroke="var(--ink)"
         stroke-width="1.2"
       />
@@ -30,8 +30,8 @@
       {@const side = height / 4}
       <path
         d="M{left} {text.y - side}l{x} {-side} {x} {side}v{2 * side}l{-x} {side} {-x} {-side}z"
-        fill={isHollow ? 'var(--surface)' : look.fill}
-        stroke={isHollow ? look.fill : 'var(--surface)'}
+        fill={isHollow ? 'var(--card)' : look.fill}
+        stroke={isHollow ? look.fill : 'var(--card)'}
         stroke-width="1.5"
       />
     {/if}

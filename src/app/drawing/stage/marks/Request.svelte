@@ -46,14 +46,14 @@
         <rect
           {...box}
           rx={Math.min(9, height / 4)}
-          fill="var(--surface)"
+          fill="var(--card)"
           stroke={color}
           stroke-width="2"
         />
       {:else if form === 'envelope'}
         <path
           d="M-10-7h20v14h-20zl10 8 10-8"
-          fill="var(--surface)"
+          fill="var(--card)"
           stroke={color}
           stroke-width="1.5"
           stroke-linejoin="round"

@@ -125,7 +125,7 @@
     pointer-events: none;
   }
   g:hover > .ring {
-    stroke: var(--line2);
+    stroke: var(--wire);
   }
   g[aria-pressed='true'] > .ring {
     stroke: var(--ink);

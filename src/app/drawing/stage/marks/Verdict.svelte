@@ -12,7 +12,7 @@
   <path
     d={SIGNS[tone]}
     fill="none"
-    stroke="var(--surface)"
+    stroke="var(--card)"
     stroke-width="2"
     stroke-linecap="round"
     stroke-linejoin="round"

@@ -7,7 +7,7 @@
   /** The wire of a link. It is dotted while the link has a fault, and dashed while the process at either end is not running. */
   const { wire }: { wire: Wire } = $props();
 
-  const TONES = { open: 'line2', cut: 'bad', held: 'amber', slow: 'amber' };
+  const TONES = { open: 'wire', cut: 'bad', held: 'warn', slow: 'warn' };
   const hasVerdict = $derived(wire.tone === 'ok' || wire.tone === 'bad');
   const tone = $derived(hasVerdict ? wire.tone : TONES[wire.state]);
 </script>
@@ -34,7 +34,7 @@
     stroke-width: 3.2;
   }
   circle {
-    fill: var(--surface);
+    fill: var(--card);
     stroke-width: 2;
   }
 </style>

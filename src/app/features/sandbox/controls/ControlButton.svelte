@@ -100,7 +100,7 @@
     background: none;
   }
   [aria-disabled='true'] svg {
-    stroke: var(--line2);
+    stroke: var(--wire);
   }
   /* An icon says its name at once, where a title would keep the user waiting. */
   @media (hover: hover) {
@@ -114,7 +114,7 @@
       padding: 0.4em 0.6em;
       border-radius: var(--radius-m);
       background: var(--ink);
-      color: var(--surface);
+      color: var(--on-ink);
       pointer-events: none;
     }
   }

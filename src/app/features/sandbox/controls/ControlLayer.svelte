@@ -244,8 +244,8 @@
   .setting {
     gap: 0;
     border-radius: var(--radius-m);
-    background: var(--surface);
-    box-shadow: inset 0 0 0 1px var(--line2);
+    background: var(--page);
+    box-shadow: inset 0 0 0 1px var(--socket);
   }
   .setting > :global(button:not(:hover, [aria-pressed='true'])) {
     border-color: transparent;

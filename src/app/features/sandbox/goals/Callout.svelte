@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { onMount } from 'svelte';
   import { placePopup } from '../layout/placement';
   import t from '#texts/goals';
@@ -60,7 +61,7 @@
     >
       <span>{text ?? part.name}</span>
       {#if onclose !== undefined}
-        <button type="button" aria-label={t().closeHint} onclick={onclose}>×</button>
+        <button type="button" aria-label={t().closeHint} onclick={onclose}><X /></button>
       {/if}
     </p>
   {/if}
@@ -76,7 +77,7 @@
   }
   .ring {
     border: 3px solid var(--ink);
-    box-shadow: 0 0 0 2px var(--surface);
+    box-shadow: 0 0 0 2px var(--page);
     animation: arrive 400ms ease-out;
   }
   p {
@@ -85,7 +86,7 @@
     width: max-content;
     max-width: min(300px, 100vw - 8px);
     background: var(--ink);
-    color: var(--surface);
+    color: var(--on-ink);
     font-weight: 600;
   }
   span {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { onDestroy, untrack, type Snippet } from 'svelte';
   import { SANDBOX_GOALS, type SandboxGoal } from '#core/sandbox-goal';
   import type { RunInfo } from '#worker/protocol/index';
@@ -155,7 +156,7 @@
         {t().showMe}
       </button>
       <button type="button" class="close" aria-label={t().closeHint} onclick={() => (asked = null)}>
-        ×
+        <X />
       </button>
     {:else}
       <button type="button" onclick={demonstration.cancel}>{t().stop}</button>
@@ -214,7 +215,7 @@
   }
   .on-stage {
     background: var(--ok);
-    color: var(--surface);
+    color: var(--on-ink);
   }
   .new {
     animation: met 4s ease-out;

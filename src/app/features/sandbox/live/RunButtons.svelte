@@ -78,9 +78,11 @@
 </script>
 
 {#if frame !== undefined}
-  <button type="button" onclick={dialogs.open.bind(null, { kind: 'runs' })}>{t().myRuns}</button>
-  <MenuButton label={t().newRun} title={t().newRunMenu} items={() => newItems(frame)} />
-  <MenuButton label={t().settings} title={t().settings} items={() => settingItems(frame)} />
+  <button type="button" class="quiet" onclick={dialogs.open.bind(null, { kind: 'runs' })}>
+    {t().myRuns}
+  </button>
+  <MenuButton isQuiet label={t().newRun} title={t().newRunMenu} items={() => newItems(frame)} />
+  <MenuButton isQuiet label={t().settings} title={t().settings} items={() => settingItems(frame)} />
   {#if showsSettings}
     <SettingsDialog {run} {frame} onclose={() => (showsSettings = false)} />
   {/if}

@@ -23,7 +23,7 @@
   );
 </script>
 
-<path d={axis.line} stroke="var(--line2)" stroke-width={1.2 * k} />
+<path d={axis.line} stroke="var(--wire)" stroke-width={1.2 * k} />
 <path d={axis.ticks} stroke="var(--ink3)" stroke-width={1.2 * k} />
 {#each axis.waits as { key, strokes } (key)}
   <path d={strokes} stroke="var(--ink2)" stroke-width={1.3 * k} />

@@ -25,7 +25,7 @@
 </script>
 
 {#each scene.outline.areas as area (`${area.x} ${area.y}`)}
-  <rect x={area.x} y={area.y} width={area.width} height={area.height} fill="var(--isr)" />
+  <rect x={area.x} y={area.y} width={area.width} height={area.height} fill="var(--accent-bg)" />
 {/each}
 <path
   d={scene.outline.path}
@@ -46,7 +46,7 @@
       width={box.width}
       height={box.height}
       rx={2 * k}
-      fill="var(--surface)"
+      fill="var(--card)"
       stroke="var(--ink2)"
       stroke-width={1.2 * k}
       stroke-dasharray="{3 * k} {2 * k}"

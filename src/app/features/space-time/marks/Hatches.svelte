@@ -13,7 +13,7 @@
     patternUnits="userSpaceOnUse"
     patternTransform="rotate(45)"
   >
-    <rect width={6 * scale} height={6 * scale} fill="var(--surface)" />
-    <rect width={1.6 * scale} height={6 * scale} fill="var(--hatch, var(--line2))" />
+    <rect width={6 * scale} height={6 * scale} fill="var(--card)" />
+    <rect width={1.6 * scale} height={6 * scale} fill="var(--hatch, var(--wire))" />
   </pattern>
 </defs>

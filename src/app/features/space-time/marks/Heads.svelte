@@ -23,7 +23,7 @@
       cx={x}
       cy={y}
       {r}
-      fill="var({head.crown === 'leads' ? '--accent' : '--surface'})"
+      fill="var({head.crown === 'leads' ? '--accent' : '--card'})"
       stroke="var({head.crown === 'leads' ? '--accent' : '--ink2'})"
       stroke-width={1.6 * k}
     />

@@ -8,7 +8,7 @@
     /** Colour around the letters, so that no line runs through them. */
     readonly halo?: string;
   }
-  const { words, halo = 'var(--bg)' }: Props = $props();
+  const { words, halo = 'var(--stage)' }: Props = $props();
 </script>
 
 {#each words as { key, text, x, y, anchor, size, tone, bold, mono } (key)}

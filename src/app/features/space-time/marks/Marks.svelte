@@ -40,7 +40,7 @@
       onpick({ kind: 'highWatermark' }, frame);
     }}
   >
-    <path d={linePath(stem)} stroke="var(--bg)" stroke-width={6 * k} />
+    <path d={linePath(stem)} stroke="var(--stage)" stroke-width={6 * k} />
     <path
       d={linePath(stem)}
       stroke="var(--accent)"
@@ -54,7 +54,7 @@
         width={box.width}
         height={box.height}
         rx={4 * k}
-        fill="var({later ? '--surface' : '--accent'})"
+        fill="var({later ? '--card' : '--accent'})"
         stroke="var(--accent)"
         stroke-dasharray={later ? `${3 * k} ${2 * k}` : null}
       />
@@ -91,7 +91,7 @@
       width={box.width}
       height={box.height}
       rx={4 * k}
-      fill={isCut || later ? 'var(--surface)' : chip.isBelow ? look.fill : `url(#${patterns}-tail)`}
+      fill={isCut || later ? 'var(--card)' : chip.isBelow ? look.fill : `url(#${patterns}-tail)`}
       stroke={isCut ? 'var(--bad)' : look.fill}
       stroke-width={2 * k}
       stroke-dasharray={later ? `${3 * k} ${2 * k}` : null}
@@ -104,7 +104,7 @@
         text-anchor="middle"
         font-size={11 * k}
         font-weight="700"
-        stroke={chip.isBelow || isCut ? 'none' : 'var(--surface)'}
+        stroke={chip.isBelow || isCut ? 'none' : 'var(--card)'}
         stroke-width={3 * k}
         fill={isCut ? 'var(--bad)' : chip.isBelow && !later ? look.onFill : 'var(--ink)'}
       >
@@ -140,7 +140,7 @@
       width={box.width}
       height={box.height}
       rx={9 * k}
-      fill="var({later ? '--surface' : '--bad-bg'})"
+      fill="var({later ? '--card' : '--bad-bg'})"
       stroke="var(--bad)"
       stroke-dasharray={later ? `${3 * k} ${2 * k}` : null}
     />
@@ -173,7 +173,7 @@
       width={box.width}
       height={box.height}
       rx={3 * k}
-      fill="var(--surface)"
+      fill="var(--card)"
       stroke="var({isPartition ? '--accent' : '--ink2'})"
       stroke-width={1.6 * k}
       stroke-dasharray={later ? `${3 * k} ${2 * k}` : null}

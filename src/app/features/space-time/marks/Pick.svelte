@@ -56,7 +56,7 @@
     pointer-events: none;
   }
   g:hover > .ring {
-    stroke: var(--line2);
+    stroke: var(--wire);
   }
   .selected > .ring {
     stroke: var(--ink);

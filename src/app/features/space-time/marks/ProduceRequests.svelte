@@ -39,7 +39,7 @@
       width={bar.width}
       height={bar.height}
       rx={4 * k}
-      fill={later ? 'var(--surface)' : `url(#${patterns}-tail)`}
+      fill={later ? 'var(--card)' : `url(#${patterns}-tail)`}
       stroke="var(--ink2)"
       stroke-dasharray={later ? `${3 * k} ${2 * k}` : null}
     />
@@ -48,7 +48,7 @@
         x={name.x}
         y={y + 4 * k}
         font-size={11 * k}
-        stroke="var(--bg)"
+        stroke="var(--stage)"
         stroke-width={6 * k}
         fill="var(--ink)"
       >
@@ -61,7 +61,7 @@
         y={y + 4 * k}
         font-size={11 * k}
         font-weight={isOpen ? 400 : 600}
-        stroke="var(--bg)"
+        stroke="var(--stage)"
         stroke-width={4 * k}
         fill="var(--{isOpen ? 'ink2' : isLost ? 'bad' : outcome.tone})"
       >

@@ -85,7 +85,7 @@
       width={later.width}
       height={later.height}
       class="later"
-      fill="var(--bg)"
+      fill="var(--stage)"
       opacity="0.6"
     />
   {/if}
@@ -103,7 +103,7 @@
           y={name.box.y}
           width={name.box.width}
           height={name.box.height}
-          fill={state.look === 'believes' ? 'var(--surface)' : look.fill}
+          fill={state.look === 'believes' ? 'var(--card)' : look.fill}
         />
       {/if}
       <text
@@ -207,7 +207,7 @@
     pointer-events: none;
   }
   .playhead text {
-    stroke: var(--bg);
+    stroke: var(--stage);
     paint-order: stroke;
   }
 </style>

@@ -138,7 +138,7 @@
   th:first-child {
     position: sticky;
     left: 0;
-    background: var(--surface);
+    background: var(--page);
   }
   .name {
     min-width: 8.5em;

@@ -92,6 +92,6 @@
   aside {
     padding: var(--space-1) var(--space-4);
     border-bottom: 1px solid var(--line);
-    background: var(--isr);
+    background: var(--accent-bg);
   }
 </style>

@@ -124,7 +124,7 @@
   }
   /* The colours of the verdicts need a light background. */
   button[aria-pressed='true'] {
-    background: var(--isr);
+    background: var(--accent-bg);
     color: var(--ink);
     box-shadow: inset 0 0 0 2px var(--ink);
   }
@@ -142,7 +142,7 @@
   .compact .name {
     position: sticky;
     top: calc(-1 * var(--space-1));
-    background: var(--surface);
+    background: var(--page);
   }
   .compact .tile {
     scroll-margin-top: var(--space-6);

@@ -125,12 +125,12 @@
     position: sticky;
     top: 0;
     z-index: 1;
-    background: var(--surface);
+    background: var(--page);
   }
   tbody th {
     position: sticky;
     left: 0;
-    background: var(--surface);
+    background: var(--page);
   }
   .count {
     font-variant-numeric: tabular-nums;

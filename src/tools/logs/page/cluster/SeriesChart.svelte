@@ -77,7 +77,7 @@
     display: block;
   }
   line {
-    stroke: var(--line2);
+    stroke: var(--wire);
   }
   path.short {
     fill: var(--warn-bg);
@@ -101,7 +101,7 @@
     fill: var(--ink);
   }
   .mark {
-    fill: var(--surface);
+    fill: var(--card);
     font-weight: 700;
   }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { whenOf, type Item } from '../../cluster/story/item';
   import { partitionName } from '../../explain/partition';
   import { number } from '#i18n/format';
@@ -37,7 +38,8 @@
   {#if example !== null}
     <span class="example">
       <PartitionLink {incident} partition={example} describedBy={id}>
-        {partitionName(example)} <span aria-hidden="true">›</span>
+        {partitionName(example)}
+        <ChevronRight />
       </PartitionLink>
     </span>
   {/if}
@@ -59,7 +61,7 @@
     min-width: 22px;
     border-radius: var(--radius-l);
     background: var(--ink);
-    color: var(--surface);
+    color: var(--on-ink);
     font-size: var(--text-xs);
     line-height: 22px;
     text-align: center;

@@ -24,7 +24,7 @@
   div {
     align-items: baseline;
     padding: 2px var(--space-4);
-    background: var(--isr);
+    background: var(--accent-bg);
     overflow-wrap: anywhere;
   }
   details {

@@ -17,7 +17,7 @@
 <SitePage page={route.page}>
   <h1 tabindex="-1">{contentTitle(route.page)}</h1>
   <p class="muted">{t().lead}</p>
-  <ul class="cards" style:--card-width="30%">
+  <ul class="cards" style:--card-width="240px">
     {#each links as { href, sketch, title, summary, action }, at (href)}
       <SketchCard {sketch} {title} {summary}>
         <a class="button large" class:primary={at === 0} {href}>{action ?? title}</a>
