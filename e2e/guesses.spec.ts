@@ -145,28 +145,6 @@ test('a phone shows the end of a caption with code or with the notice of a loss 
   }
 });
 
-test('a lesson that is left while it rewinds does not end the next one’s opening @rest', async ({
-  simulator,
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await simulator.open('#/kafka/leader-failover/0');
-  await simulator.caption.getByRole('button', { name: /^Next/ }).click();
-  await page.evaluate(() => (location.hash = '#/kafka/how-a-record-is-committed/0'));
-  await expect(simulator.caption).toContainText('Your record has reached the leader');
-  await simulator.idle();
-  await expect(page.getByTestId('record')).toHaveCount(4);
-});
-
-test('a change of language does not bring the problem back @rest', async ({ simulator, page }) => {
-  await simulator.open('#/kafka/how-a-record-is-committed/0');
-  await simulator.caption.getByRole('button', { name: /^Next/ }).click();
-  await simulator.more('中文');
-  await simulator.more('English');
-  await expect(simulator.captionText).toContainText('Kafka keeps a list of the in-sync replicas');
-  await expect(page.getByTestId('record')).toHaveCount(0);
-});
-
 test('a guess makes way for the error that answers it @rest', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/minikafka/two-ways-acks-all-fails/4');

@@ -42,8 +42,6 @@ async function stageProblems(
   await expect(simulator.title).toContainText(scenario.title);
 
   await simulator.stage.locator('svg text').first().waitFor();
-  if (await simulator.caption.getByText('Next rewinds').isVisible())
-    await simulator.press('PageDown');
   const snapshots = await walkStage(simulator.page, everyFrame ? 'frame' : 'step');
   const problems = snapshots.flatMap(({ frame, layoutProblems }) =>
     layoutProblems.map((problem) => `${id}, frame ${frame}: ${problem}`),

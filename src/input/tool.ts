@@ -15,7 +15,7 @@ export interface Tool {
   /** The picture on its card. */
   readonly sketch: 'chart' | 'settings' | 'timeline';
   /** The text of a link to it, a sentence about it, and the label of its card's button. */
-  readonly texts: () => Readonly<{ invitation: string; summary: string; action?: string }>;
+  readonly texts: () => Readonly<{ invitation: string; summary: string; action: string }>;
 }
 
 export interface ToolRoute {

@@ -38,7 +38,7 @@
   const { mode, onescape }: WindowProps = $props();
   const context = getRunContext();
   const ui = getUiContext();
-  const { session, diagram, caption, player, opening } = context;
+  const { session, diagram, caption, player } = context;
   const { theme, toast } = ui;
   // These properties stay the same for as long as the component lives.
   // svelte-ignore state_referenced_locally
@@ -70,9 +70,8 @@
       return presentation.seenSteps.length > 0 ? (session.run?.title ?? '') : '';
     }
     if (isTryIt) return null;
-    if (opening.isRewinding || player.pace === 'rewind') return t().rewinding;
+    if (player.pace === 'rewind') return t().rewinding;
     if (player.pace === 'fast-forward') return t().fastForwarding;
-    if (opening.isShown && notes === null) return t().preview;
     if (answered === null && navigation.choice !== null) return t().chosen(navigation.choice);
     if (answered !== null) return answerLine(answered);
     // The audience must not take a run that was made from logs for what happened.
@@ -191,7 +190,7 @@
       {#if navigation.question !== null}
         <AudienceQuestion question={navigation.question} />
       {:else}
-        <CaptionBand moment={small.current || slide !== null ? null : opening.picture.moment}>
+        <CaptionBand moment={small.current || slide !== null ? null : session.moment}>
           <Narration
             text={words}
             letter={answered === null ? null : letterOf(answered.right)}

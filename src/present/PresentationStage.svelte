@@ -37,8 +37,8 @@
     onpoint: (at: StagePoint | null) => void;
   } = $props();
   const context = getRunContext();
-  const { session, detail, opening } = context;
-  const { moment } = $derived(opening.picture);
+  const { session, detail } = context;
+  const { moment } = $derived(session);
   const { question } = $derived(presentation.navigation);
   const wording = $derived(figureWording(session.run?.scenarioId ?? null));
   let width = $state<number>(PROJECTOR_STAGE.width);
@@ -91,8 +91,6 @@
   /** A press that was held points; it does not select what it ends on. */
   const HELD_MS = 250;
   let pressedAt = 0;
-
-  $effect(opening.showEachTime);
 
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);

@@ -9,8 +9,8 @@
 
   /** Asks about the frame on screen, or on a slide about what came before it. */
   const { presentation }: { presentation: Presentation } = $props();
-  const { session, opening } = getRunContext();
-  const frame = $derived(opening.picture.moment?.frame);
+  const { session } = getRunContext();
+  const frame = $derived(session.moment?.frame);
   const steps = $derived(presentation.whatIf === null ? presentation.seenSteps : []);
   let chosen = $state(-1);
   const step = $derived(steps[steps.length === 1 ? 0 : chosen]);

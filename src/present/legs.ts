@@ -34,7 +34,6 @@ export function legsOf(
 ): readonly Leg[] {
   const played: Leg = { frame: to, pace: 'normal', ...last };
   if (start > to) {
-    // Frame 0 itself would show the lesson's opening.
     const frame = Math.min(to, from + JUST_STARTED);
     return [{ frame, pace: 'rewind', leastMs: 0, mostMs: REWIND_MS }, played];
   }

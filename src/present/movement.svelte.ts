@@ -31,7 +31,7 @@ export class Movement {
   );
   readonly isEmpty: boolean = $derived(this.span.from === this.span.to);
 
-  constructor(private readonly context: Pick<RunContext, 'session' | 'player' | 'opening'>) {}
+  constructor(private readonly context: Pick<RunContext, 'session' | 'player'>) {}
 
   /** Null after a jump, and once another run has been opened. */
   get state(): MovementState | null {
@@ -57,11 +57,10 @@ export class Movement {
     return this.isPaused ? this.span.to : this.context.player.target;
   }
 
-  /** `skipsOpening` leaves out the picture of the lesson's problem, which only its first step explains. */
-  playTo(to: number, { asks = false, skipsOpening = false } = {}): void {
+  playTo(to: number, { asks = false } = {}): void {
     const { target } = this;
     if (to === target) return;
-    const start = Math.max(this.context.session.wanted, skipsOpening ? JUST_STARTED : 0);
+    const start = this.context.session.wanted;
     const span = to > target ? { from: target, to } : this.spanTo(to);
     this.play({ ...span, start, asks, replays: 0 });
   }
@@ -134,7 +133,7 @@ export class Movement {
   }
 
   private play(state: MovementState, start = state.start ?? state.from): void {
-    const { session, player, opening } = this.context;
+    const { session, player } = this.context;
     const { run, catalogue } = session;
     const steps = run?.steps.map(({ frame }) => frame) ?? [];
     const legs = legsOf({ ...state, start }, steps, {
@@ -145,7 +144,6 @@ export class Movement {
     const isReplay = state.replays > 0 && start === state.from + JUST_STARTED;
     const still = { frame: start, pace: 'normal', leastMs: STILL_MS, mostMs: STILL_MS } as const;
     this.state = state;
-    if (start > 0) opening.end();
     player.playLegs(start, isReplay ? [still, ...legs] : legs);
   }
 }

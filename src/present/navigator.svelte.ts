@@ -173,11 +173,7 @@ export class PresentationNavigator {
     return [...steps.filter(({ scenarioId }) => scenarioId === here), ...(next ? [next] : [])];
   });
   /** The note of the playlist at this item; empty where it has none. */
-  readonly note: string = $derived.by(() => {
-    const note = this.item?.note ?? '';
-    const rewinds = note !== '' && this.slide === null && this.context.opening.isShown;
-    return rewinds ? `${note}\n${t().rewindsNext}` : note;
-  });
+  readonly note: string = $derived.by(() => this.item?.note ?? '');
   /** The question that this step answers, if the audience has seen it. Like the caption, it shows on the way there. */
   readonly answered: QuestionInfo | null = $derived.by(() => {
     const { run, position } = this.context.session;
@@ -189,7 +185,7 @@ export class PresentationNavigator {
   });
 
   constructor(
-    private readonly context: Pick<RunContext, 'session' | 'player' | 'caption' | 'opening'>,
+    private readonly context: Pick<RunContext, 'session' | 'player' | 'caption'>,
     private readonly toast: Toast,
     private readonly lookahead: Lookahead,
     private readonly movement: Movement,
@@ -239,7 +235,7 @@ export class PresentationNavigator {
     }
     if (direction === 1 && this.slide === null && this.isGuessing) {
       this.guessing = null;
-      this.movement.playTo(session.run?.tryIt?.frame ?? 0, { skipsOpening: true });
+      this.movement.playTo(session.run?.tryIt?.frame ?? 0);
       return;
     }
     if (this.slide !== null || !session.run?.tryIt) {
@@ -299,13 +295,13 @@ export class PresentationNavigator {
     return stopFrom(this.stops, from, direction);
   }
 
-  private goTo(stop: Stop, arrival: Arrival, skipsOpening = false): void {
+  private goTo(stop: Stop, arrival: Arrival): void {
     this.asking = stop.asks !== null;
     this.concluded = null;
     if (stop.asks !== null && !this.hasSeen(stop.asks)) {
       this.asked = [...this.asked, this.keyOf(stop.asks)];
     }
-    if (arrival === 'play') this.movement.playTo(stop.frame, { asks: this.asking, skipsOpening });
+    if (arrival === 'play') this.movement.playTo(stop.frame, { asks: this.asking });
     else this.movement.jumpTo(stop.frame);
   }
 
@@ -410,16 +406,16 @@ export class PresentationNavigator {
       this.prepare(next);
       return;
     }
-    const arrive = (skipsOpening: boolean): void => {
+    const arrive = (): void => {
       const stop = arrival === 'step' ? this.stops.at(-1) : this.stops[0];
-      if (stop !== undefined && this.item === item) this.goTo(stop, arrival, skipsOpening);
+      if (stop !== undefined && this.item === item) this.goTo(stop, arrival);
     };
     if (item.beat === TRY_LABEL && (arrival === 'play' || !isNext))
       void this.open(() => this.openForGuess(item.scenarioId, item.beat));
-    else if (goesOn && shows(run, item)) arrive(false);
+    else if (goesOn && shows(run, item)) arrive();
     else {
       const label = arrival === 'step' ? item.beat : startOf(next, item, catalogue);
-      this.show({ ...item, beat: label }, arrive.bind(null, true));
+      this.show({ ...item, beat: label }, arrive);
     }
   }
 

@@ -85,7 +85,7 @@ export class Presentation {
   constructor(
     private readonly context: Pick<
       RunContext,
-      'session' | 'player' | 'narrative' | 'caption' | 'opening' | 'discovery'
+      'session' | 'player' | 'narrative' | 'caption' | 'discovery'
     >,
     private readonly ui: UiContext,
     private readonly role: WindowRole,
@@ -222,7 +222,7 @@ export class Presentation {
   /** Answers a question about `subject`, or else about the requested step, even if its frames have not arrived yet. */
   readonly ask = (whatIf: WhatIf, subject?: WhatIfSubject): void => {
     const { navigation } = this;
-    const { session, player, opening } = this.context;
+    const { session, player } = this.context;
     this.isChoosing = false;
     navigation.inTurn(() => {
       const { run, partition } = session;
@@ -240,13 +240,12 @@ export class Presentation {
           concluded,
           partition,
         };
-      const previewed = opening.isShown && frame === 0 ? run.symptomAt : null;
       player.seek(frame);
       const asked = whatIf.fault === undefined ? subject?.seen : subject?.frame.index;
       const runId = whatIfId({
         ...whatIf,
         runId: (subject?.run ?? run).runId,
-        frame: asked ?? previewed ?? frame,
+        frame: asked ?? frame,
       });
       void navigation
         .hold(async () => {

@@ -191,31 +191,6 @@ test('a choice plays only its consequence, and going back returns to the decisio
   }
 });
 
-test('the note at a lesson’s opening says that the next press rewinds', async () => {
-  const { navigation, opening, press } = await talk(
-    [step('start'), step('crash')].map((item) => ({ ...item, note: 'Mine.' })),
-  );
-  opening.isEnabled = true;
-  expect(navigation.note).toMatch(/^Mine.\nThe next press rewinds/);
-  opening.end();
-  await press();
-  expect(navigation.note).toBe('Mine.');
-});
-
-test('a what-if at a lesson’s opening starts from the picture of its problem', async () => {
-  const { session, opening, presentation, watch } = await talk([
-    step('start', 'deposed-leader-is-fenced'),
-  ]);
-  opening.isEnabled = true;
-  presentation.ask({ fault: 'crash', target: 2 });
-  await watch();
-  expect(session.run?.whatIf).toBeDefined();
-  expect(session.moment?.frame.view.partition).toMatchObject({ leader: 2, leaderEpoch: 1 });
-  presentation.endWhatIf();
-  await watch();
-  expect(session.position).toBe(0);
-});
-
 test.each(['talk-invent', 'talk-5'])(
   'in %s, presses that wait for a run stop where the audience is asked',
   async (id) => {

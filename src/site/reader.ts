@@ -93,7 +93,7 @@ export class Reader {
           question.commandNumber <= step.commandNumber,
       );
       const askedAt = questions[0]?.askedAt;
-      // A lesson opens on its symptom. Most other scenarios would show empty brokers.
+      // A lesson's article opens on its symptom. Most other scenarios would show empty brokers.
       const opening = run.symptomAt ?? (commentaryOf(scenarioId).length > 0 ? 0 : null);
       // The first figure and the next one both have this picture.
       const isRepeated = step.frame === run.symptomAt && step.frame === run.questions[0]?.askedAt;

@@ -17,15 +17,12 @@ const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const next = () => click(button(/^Next/, 'caption'));
 const back = () => click(button(/Back/, 'caption'));
 
-test('a lesson opens on its symptom, and rewinds without leaving frame 0', async () => {
+test('a lesson opens at its start, and Next leads to its first event', async () => {
   await open('#/kafka/how-a-record-is-committed/0');
-  await expectText('caption-text', /^Your record has reached the leader[^.]*\.$/);
-  await expect.poll(() => all('record').length).toBe(4);
-  await next();
-  await expectText('caption-text', /^Kafka keeps a list of the in-sync replicas/);
+  await expectText('caption-text', /^Why can a record be on the leader.*Kafka keeps a list/);
   expect([frame(), all('record').length]).toEqual([0, 0]);
-  await back();
-  await expect.poll(() => all('record').length).toBe(4);
+  await next();
+  await expect.poll(() => all('record').length).toBe(1);
 });
 
 test('a verdict stands above its step, and takes no press of its own', async () => {

@@ -242,7 +242,7 @@ async function openHandout(talk: string) {
 test('a handout’s first figure shows the problem that its caption tells', async () => {
   await openHandout('talk-5');
   const text = document.querySelector('figure')?.textContent;
-  expect(text).toContain('Your record has reached the leader');
+  expect(text).toContain('Why can a record be on the leader');
   expect(text).not.toContain('No records yet');
 });
 

@@ -8,7 +8,6 @@ import { Debriefing } from './debriefing.svelte';
 import { Detail } from './detail.svelte';
 import { Discovery } from './discovery.svelte';
 import { Narrative } from './narrative.svelte';
-import { Opening } from './opening.svelte';
 import { Prompts } from './prompts.svelte';
 import { RunCaption } from './run-caption.svelte';
 import { RunPlayer } from './run-player.svelte';
@@ -34,7 +33,6 @@ export interface RunContext {
   readonly narrative: Narrative;
   readonly caption: RunCaption;
   readonly predictions: Predictions;
-  readonly opening: Opening;
   readonly prompts: Prompts;
   readonly discovery: Discovery;
   readonly diagram: DiagramSetting;
@@ -67,8 +65,7 @@ export function createRunContext(options: RunOptions): RunContext {
   const { simulator, ui, reducedMotion, asksQuestions, onselect, onopen } = options;
   const session = new Session(simulator);
   const predictions = new Predictions(session, asksQuestions);
-  const opening = new Opening(session, reducedMotion);
-  const prompts: Prompts = new Prompts(session, () => player, predictions, opening);
+  const prompts: Prompts = new Prompts(session, () => player, predictions);
   const discovery = new Discovery(session, () => options.discovers?.() ?? false);
   session.onframe = () => {
     prompts.onFrameChanged();
@@ -78,7 +75,7 @@ export function createRunContext(options: RunOptions): RunContext {
     session,
     () => player,
     () => selector,
-    { predictions, opening, prompts, discovery },
+    { predictions, discovery },
   );
   const story: StoryPlayer = new StoryPlayer(
     session,
@@ -96,7 +93,6 @@ export function createRunContext(options: RunOptions): RunContext {
     prompts,
     story,
     turn: (direction) => prompts.turn(direction),
-    beforePlaying: () => (opening.isShown ? opening.rewind() : undefined),
   });
   const debriefing = new Debriefing(session, player);
   const narrative = new Narrative(session);
@@ -123,7 +119,6 @@ export function createRunContext(options: RunOptions): RunContext {
     controls,
     selector,
     predictions,
-    opening,
     prompts,
     discovery,
     diagram: new DiagramSetting(session),

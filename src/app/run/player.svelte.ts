@@ -20,8 +20,6 @@ export interface PlayerOptions {
   readonly ontakeover?: () => void;
   /** Called before a move to another stop. Returns true if the current stop showed another prompt instead, which cancels the move. */
   readonly turn?: (direction: -1 | 1) => boolean;
-  /** Returns a promise if playing must wait for something first, such as the rewind of a lesson's opening. */
-  readonly beforePlaying?: () => Promise<void> | undefined;
 }
 
 /**
@@ -220,11 +218,6 @@ export class Player {
     const { request } = this;
     this.playing = true;
     this.isPaused = false;
-    const prelude = this.options.beforePlaying?.();
-    if (prelude !== undefined) {
-      await prelude;
-      if (this.isCancelled(request)) return;
-    }
     const playing = play();
     this.options.onplay?.();
     await playing;

@@ -1,23 +1,21 @@
 import type { ProbeValue } from '#lessons/scenario';
 import type { QuestionInfo } from '#worker/protocol/index';
-import type { Opening } from './opening.svelte';
 import type { Player } from './player.svelte';
 import type { Guess, Predictions } from './predictions.svelte';
 import type { Session } from './session.svelte';
 
-type Prompt = 'problem' | 'question' | 'guess';
+type Prompt = 'question' | 'guess';
 
 /**
  * Chooses the prompt that takes the place of a step's caption. One frame can have several texts, and Next goes through them before
  * it plays on:
  *
- *     frame 0          a later frame      on the way   the answer's frame
- *     problem, step    step, question     guess        step, question
+ *     a frame with a question     on the way     the answer's frame
+ *     step, question              guess          step, question
  *
  * The verdict on a guess is no prompt: it stands above the step, and takes no press of its own.
  */
 export class Prompts {
-  private hasProblems = $state(false);
   private hasQuestions = $state(false);
   /** The command number of the question that is shown in place of its step. */
   private posed = $state<number | null>(null);
@@ -33,7 +31,6 @@ export class Prompts {
 
   readonly current: Prompt | null = $derived.by(() => {
     const { question, played } = this.predictions;
-    if (this.hasProblems && this.opening.isShown) return 'problem';
     if (!this.hasQuestions) return null;
     if (played?.question.commandNumber === this.answered)
       return this.judged === null ? 'guess' : null;
@@ -64,20 +61,9 @@ export class Prompts {
     private readonly session: Session,
     private readonly player: () => Player,
     private readonly predictions: Predictions,
-    private readonly opening: Opening,
   ) {}
 
-  /** Whether the lesson's problem is shown as a prompt of its own, before the first step. */
-  get separatesProblem(): boolean {
-    return this.hasProblems && (this.session.run?.symptomAt ?? null) !== null;
-  }
-
-  /** Enables the prompt for a lesson's problem. A component that shows such prompts runs it, like `showQuestions`, in an effect. */
-  readonly showProblems = (): (() => void) => {
-    this.hasProblems = true;
-    return () => (this.hasProblems = false);
-  };
-
+  /** Enables the prompts. A component that shows them runs this in an effect. */
   readonly showQuestions = (): (() => void) => {
     this.hasQuestions = true;
     return () => (this.hasQuestions = false);
@@ -105,7 +91,7 @@ export class Prompts {
   turn(direction: -1 | 1): boolean {
     // A key can be pressed again before the frame of the last press has arrived.
     if (this.session.wanted !== this.session.restsAt) return false;
-    return direction === 1 ? this.forward() : this.back();
+    return direction === 1 ? this.pose() : this.back();
   }
 
   /** Resets the prompts, so that a frame begins with its step's caption again. Call this when the playhead has moved. */
@@ -115,16 +101,9 @@ export class Prompts {
     if (played?.question.commandNumber !== this.answered) this.answered = null;
   }
 
-  private forward(): boolean {
-    if (this.current !== 'problem') return this.pose();
-    void this.opening.rewind();
-    return true;
-  }
-
   private back(): boolean {
     if (this.current === 'question' && this.isNarrated) this.posed = null;
     else if (this.judged !== null) this.askAgain(this.judged.question);
-    else if (this.hasProblems && this.opening.isAtStart) this.opening.reopen();
     else return false;
     return true;
   }

@@ -1,13 +1,10 @@
 import { NEWS_MS } from '#engine/stretch';
-import { firstSentence } from '#i18n/words';
 import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '#worker/protocol/index';
 import type { Discovery } from './discovery.svelte';
 import type { Moment } from './moment';
 import { motionOf, phaseOf, reachedFrame } from './motion';
-import type { Opening } from './opening.svelte';
 import { PacedCaption } from './paced-caption.svelte';
 import type { Predictions } from './predictions.svelte';
-import type { Prompts } from './prompts.svelte';
 import type { RunPlayer } from './run-player.svelte';
 import type { Selector } from './selector.svelte';
 import type { Session } from './session.svelte';
@@ -86,14 +83,7 @@ export class RunCaption {
   );
   readonly text: string = $derived.by(() => {
     const { text, step } = this.words;
-    const { opening, prompts, discovery } = this.lesson;
-    if (step === null) return text;
-    if (step.frame > 0 || !opening.isEnabled || this.session.run?.symptomAt === null)
-      return discovery.caption ?? text;
-    const problem = firstSentence(text);
-    // The first sentence states the problem, so it is shown only with the opening's picture of that problem.
-    if (!opening.isShown) return text.slice(problem.length).trim();
-    return prompts.current === 'problem' ? problem : text;
+    return step === null ? text : (this.lesson.discovery.caption ?? text);
   });
   /** The step whose narration is shown, or null. */
   readonly step: StepInfo | null = $derived(this.words.step);
@@ -118,8 +108,6 @@ export class RunCaption {
     private readonly selector: () => Selector,
     private readonly lesson: {
       predictions: Predictions;
-      opening: Opening;
-      prompts: Prompts;
       discovery: Discovery;
     },
   ) {

@@ -22,9 +22,7 @@
   );
   /** Each move of a slider is answered with its result alone. */
   const result = $derived(run?.tryIt?.frame === narrative.index ? run.tryIt.result.headline : null);
-  const narration = $derived(
-    narrative.index === 0 && prompts.separatesProblem ? caption.text : narrative.narration,
-  );
+  const { narration } = $derived(narrative);
   const isAsking = $derived(prompts.current === 'question');
   let announced: ReturnType<typeof announcedStep> = null;
   const step = $derived.by(() => {

@@ -38,7 +38,7 @@
     onshown,
   }: Props = $props();
   const context = getRunContext();
-  const { session, selector, diagram, detail, player, opening, predictions, prompts } = context;
+  const { session, selector, diagram, detail, player, predictions, prompts } = context;
   const controls = $derived(
     size === 'none' ? undefined : stageControls(context, layer, size === 'large'),
   );
@@ -46,15 +46,7 @@
     prompts.question === null ? predictions.played : { question: prompts.question, answer: null },
   );
 
-  const shown = $derived(
-    beforeAnswers(opening.picture.moment ?? moment, run.questions, prompts.question),
-  );
-
-  /** Menus and explanations are about the frame at the playhead. */
-  const activate: typeof selector.activate = (...selected) => {
-    opening.end();
-    selector.activate(...selected);
-  };
+  const shown = $derived(beforeAnswers(moment, run.questions, prompts.question));
 </script>
 
 {#snippet layer(places: readonly ControlPlace[], unit: number)}
@@ -79,9 +71,9 @@
     {isOverview}
     {controls}
     internals={detail.internals}
-    isStepping={!player.playing && !player.isPaused && !opening.isRewinding}
+    isStepping={!player.playing && !player.isPaused}
     selection={selector.highlighted}
-    onselect={activate}
+    onselect={selector.activate}
     onwindow={session.holdWindow}
     onpartition={(name: string | null) => void session.openPartition(name)}
   >

@@ -44,7 +44,7 @@
   const { inspector, tour, exercise, progress, hasGoals }: Props = $props();
   const context = getRunContext();
   const { dialogs, toast } = getUiContext();
-  const { session, player, diagram, detail, opening, prompts } = context;
+  const { session, player, diagram, detail, prompts } = context;
   const { debriefing, commands, story } = context;
   const { run, moment } = $derived(session);
 
@@ -79,7 +79,7 @@
   const isSolutionStored = $derived(
     progress.hasSolvedChallenge(run?.scenarioId ?? '') && exercise.unstoredSolutions === 0,
   );
-  const isPredicting = $derived(prompts.current !== null && prompts.current !== 'problem');
+  const isPredicting = $derived(prompts.current !== null);
   const hasPrompt = $derived(isPredicting || task !== null || ending.part !== null);
   const isLive = $derived(run !== null && isLiveSandbox(run));
   const inSandbox = $derived(run?.isOwn === true && run.scenarioId === null);
@@ -89,7 +89,7 @@
       (ending.part === null ? run?.isOwn === true || task !== null : ending.part === 'challenge'),
   );
   const invitation = $derived(
-    hasPrompt || inSpaceTime || opening.isShown || player.playing || player.dragging
+    hasPrompt || inSpaceTime || player.playing || player.dragging
       ? undefined
       : run?.invitations.find(({ frame }) => frame === session.restsAt),
   );
@@ -160,7 +160,6 @@
   /** Beside a chart and a panel, the stage has no free corner. */
   const isNarrowed = $derived(tryIt !== null && hasSidePanel && !inSpaceTime);
 
-  const opensOnProblem = $derived(!hasSidePanel && !inSpaceTime && task === null);
   const asksQuestions = $derived(ending.part !== 'challenge');
 
   // The inspector would cover an editor that has just opened.
@@ -177,8 +176,6 @@
     // A failure is shown when a click needs that code.
     untrack(() => void session.request({ type: 'prefetch' }).catch(() => undefined));
   });
-  $effect(() => (opensOnProblem ? opening.show() : undefined));
-  $effect(() => (opensOnProblem ? prompts.showProblems() : undefined));
   $effect(() => (asksQuestions ? prompts.showQuestions() : undefined));
   // Where the inspector is a sheet, it would hide a question, the takeaway, a challenge's task and each verdict.
   $effect(() => {

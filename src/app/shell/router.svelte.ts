@@ -148,13 +148,6 @@ export class Router {
       isLiveSandbox(session.run)
     )
       await openSandbox(this.run);
-    // A label names a step, whereas frame 0 is the start of a lesson, with its problem.
-    if (
-      route.kind === 'scenario' &&
-      typeof route.at === 'string' &&
-      route.scenarioId === session.run?.scenarioId
-    )
-      this.run.opening.end();
   }
 
   private explainError(route: Route): void {

@@ -66,8 +66,7 @@ async function expectSamePresses(items: readonly PlaylistItem[] | string): Promi
     const shown = navigation.question === null ? firstSentence(caption) : 'question';
     expect(textOf(slide), `press ${at}`).toBe(presentation.slide?.heading ?? shown);
     if (presentation.slide !== null) continue;
-    const opening = position === 0 && !run?.tryIt ? run?.symptomAt : null;
-    expect([slide.run?.runId, slide.shown.position]).toEqual([run?.runId, opening ?? position]);
+    expect([slide.run?.runId, slide.shown.position]).toEqual([run?.runId, position]);
     expect(slide.charted?.hidesResult ?? false).toBe(navigation.isGuessing);
     if (slides[at - 2]?.charted === undefined)
       expect(slide.notes).toContain(navigation.note.replaceAll(/ ?▸▸.*/g, ''));

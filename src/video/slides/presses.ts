@@ -1,10 +1,9 @@
 /** The plan of a deck: what each press of a clicker shows, in the order of a presentation. */
-import { symptomOf } from '#content/course/guides';
 import type { FrameIndex } from '#core/ids';
 import { firstSentence } from '#i18n/words';
 import { TRY_LABEL, tryLabel } from '#input/try-position';
 import { choiceOf, isSlide, type Playlist, type PlaylistSlide } from '#lessons/playlist';
-import type { RunInfo, StepInfo, TryChart } from '#worker/protocol/index';
+import type { RunInfo, TryChart } from '#worker/protocol/index';
 import type { Session } from '#app/run/session.svelte.ts';
 import { chartedTry, type ChartedTry } from '#app/features/try-it/figure-data';
 import type { StepReference } from '#present/lookahead';
@@ -118,22 +117,21 @@ async function stopPresses(
       presses.push({ run, from, shown, notes: notes(way.note, answerLine(asks)) });
       continue;
     }
-    const text = (step && captionOf(step, run)) || (await summaryAt(frame, run, planner));
-    const opening = frame === 0 ? run.symptomAt : null;
+    const text = step?.text || (await summaryAt(frame, run, planner));
     const lead = answers === null ? way.lead : answerLine(answers);
     presses.push({
       run,
       from,
       shown: {
-        position: opening ?? frame,
+        position: frame,
         words: {
           kind: 'press',
           text,
-          lead: opening === null ? lead : present().preview,
+          lead,
           letter: answers && letterOf(answers.right),
         },
       },
-      notes: notes(way.note || text, opening === null ? '' : present().rewindsNext),
+      notes: notes(way.note || text),
     });
   }
   return presses;
@@ -143,12 +141,6 @@ async function stopPresses(
 function startOfMovement(run: RunInfo, from: FrameIndex, to: FrameIndex): FrameIndex | undefined {
   const start = from <= to ? from : (stopsOf(run).findLast(({ frame }) => frame < to)?.frame ?? 0);
   return start < to ? start : undefined;
-}
-
-/** A lesson's first sentence describes the picture of its problem, which a branch does not show. */
-function captionOf({ frame, text }: StepInfo, run: RunInfo): string | null {
-  const hasProblem = frame === 0 && run.isOwn && symptomOf(run.scenarioId) !== undefined;
-  return hasProblem && text !== null ? text.slice(firstSentence(text).length).trim() : text;
 }
 
 /** The caption of a frame that no author has described. */

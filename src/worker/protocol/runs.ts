@@ -222,7 +222,7 @@ export interface RunInfo {
   readonly tryIt: TryItInfo | null;
   /** Whether the run's lesson has a Try it. */
   readonly hasTryIt: boolean;
-  /** The frame that shows the problem with which a lesson opens; null if the run is no such lesson. */
+  /** The frame that shows a lesson's problem, for its article and the title card of its video; null if the run is no such lesson. */
   readonly symptomAt: FrameIndex | null;
   /** Present only if the run is a what-if, which answers a question from a talk's audience. */
   readonly whatIf?: {

@@ -72,9 +72,7 @@
   const lang = $derived(
     caption.step === null || session.run === null ? undefined : foreign(session.run.language),
   );
-  const atStart = $derived(
-    prompts.separatesProblem ? prompts.current === 'problem' : session.restsAt === 0,
-  );
+  const atStart = $derived(session.restsAt === 0);
   const atEnd = $derived((session.restsAt ?? -1) >= session.lastFrame);
   /** Until the answer is in the picture, the learner has something else to do, and Why would explain another event. */
   const isGuessing = $derived(prompts.current === 'question' || prompts.current === 'guess');
@@ -163,8 +161,7 @@
         <h2 class:long={headline.length > LONG_HEADLINE}>{headline}</h2>
         <p class="explanation">{explanation}</p>
       </div>
-      {#if prompts.current === 'problem'}<p class="explanation">{t().rewindHint}</p>
-      {:else if caption.step?.code !== undefined}<StepCode {...caption.step.code} />{/if}
+      {#if caption.step?.code !== undefined}<StepCode {...caption.step.code} />{/if}
     {/if}
     {#each violations as { id, statement, broken } (id)}
       {@const found = narrative.accountOf(id, broken)}
@@ -411,6 +408,9 @@
     }
     .buttons {
       gap: 6px;
+    }
+    .buttons :global(.lucide) {
+      display: none;
     }
     #why-button {
       flex-basis: 62px;

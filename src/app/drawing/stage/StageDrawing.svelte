@@ -109,7 +109,9 @@
       {...band}
       rx="16"
     />{/each}
-  <path d={enclosure} fill="var(--accent-bg)"><title>{t().enclosure}</title></path>
+  <path d={enclosure} fill="var(--accent-bg)" fill-opacity="0.55">
+    <title>{t().enclosure}</title>
+  </path>
   <g pointer-events="none">
     {#each lanes as { brokerId, box } (brokerId)}
       <rect

@@ -49,8 +49,7 @@
     touch,
     shown,
   }: Props = $props();
-  const { session, player, prompts, detail, narrative, caption, commands, opening } =
-    getRunContext();
+  const { session, player, prompts, detail, narrative, caption, commands } = getRunContext();
 
   // A challenge must not be solved by deleting its fault.
   const isEditable = $derived(editsFaults && run.isOwn && !commands.isInChallenge);
@@ -137,7 +136,6 @@
   });
 
   function seek(position: number): void {
-    opening.end();
     player.seek(position);
   }
 </script>
@@ -151,7 +149,7 @@
   frames={run.frames}
   {known}
   hiddenFrom={until < known ? until : scale.frames}
-  position={opening.picture.position}
+  position={session.position}
   {index}
   {captioned}
   {valueText}

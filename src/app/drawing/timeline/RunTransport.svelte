@@ -8,9 +8,9 @@
   /** The playback controls of the run in context. */
   const { stacked, isCompact, detailed }: Record<'stacked' | 'isCompact' | 'detailed', boolean> =
     $props();
-  const { session, player, debriefing, opening } = getRunContext();
+  const { session, player, debriefing } = getRunContext();
 
-  const { moment } = $derived(opening.picture);
+  const { moment } = $derived(session);
   const motion = $derived(moment === null || moment.frame.hidesClock ? null : motionOf(moment));
   const clock = $derived(
     motion === null

@@ -28,7 +28,7 @@
   });
   const loading = untrack(() =>
     Promise.all([
-      slideMoments(session, run).at(context.opening.picture.position),
+      slideMoments(session, run).at(session.position),
       chartedTry(session, run, closed.signal),
     ]),
   );

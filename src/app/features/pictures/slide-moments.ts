@@ -35,7 +35,7 @@ export async function loadFigure(
   const charted = step.automatic ? null : await chartedTry(session, run);
   const question = run.questions.find(({ answeredAt }) => answeredAt === step.frame);
   const asked = question === undefined ? null : await moments.at(question.askedAt);
-  // A lesson's first caption is about its problem.
+  // A lesson's first caption asks about its problem.
   const { scenarioId, steps } = run;
   const shown = step.frame === 0 ? (symptomFrame(scenarioId, steps) ?? 0) : step.frame;
   return { step, scenarioId, moment: await moments.at(shown), charted, question, asked };

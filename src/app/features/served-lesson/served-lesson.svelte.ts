@@ -125,9 +125,8 @@ export class ServedLesson {
   }
 
   private async reopen(run: RunInfo, newest: ScenarioSummary): Promise<void> {
-    const { session, player, opening, prompts } = this.context;
+    const { session, player, prompts } = this.context;
     const { partition } = session;
-    const showsProblem = opening.isShown;
     const staysInTryIt =
       run.tryIt !== null && newest.steps.some(({ label }) => label === TRY_LABEL);
     const at = staysInTryIt
@@ -135,7 +134,6 @@ export class ServedLesson {
       : this.stepIn(newest, run.scenarioId ?? '', run.tryIt === null ? session.index : Infinity);
     player.stop();
     const onshown = (): void => {
-      if (!showsProblem) opening.end();
       if (prompts.current === 'question') prompts.turn(-1);
       this.shell.presentation.onreplaced?.();
     };

@@ -43,7 +43,7 @@
     return new Embedding({ simulator: startSimulator(given.stores), host, reducedMotion }, given);
   });
   const context = setRunContext(embedding.context);
-  const { session, player, diagram, detail, opening, prompts } = context;
+  const { session, player, diagram, detail, prompts } = context;
   const { theme, dialogs } = setUiContext(embedding.ui);
   const progress = new LessonProgress();
   const { run, moment } = $derived(session);
@@ -76,9 +76,6 @@
     if (stageWidth >= WIDE_STAGE) return STAGE_HEIGHT;
     return phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run);
   });
-  const opensOnProblem = $derived(
-    embedding.has('sentence') && !embedding.has('panel') && !inSpaceTime && !isProjected,
-  );
   const isDiagramLoaded = $derived(
     isProjected
       ? projector.settled
@@ -94,7 +91,6 @@
   const asksQuestions = $derived(embedding.asksQuestions && !isProjected);
 
   $effect(() => (asksQuestions ? prompts.showQuestions() : undefined));
-  $effect(() => (opensOnProblem ? opening.show() : undefined));
   $effect(() => {
     document.documentElement.dataset['theme'] = theme.current;
     document.documentElement.lang = pageLanguage.tag;

@@ -23,13 +23,13 @@
 
   /** An embed that looks like the audience view. Without the caption, the stage fills it. */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
-  const { session, player, caption, opening, detail } = getRunContext();
+  const { session, player, caption, detail } = getRunContext();
   const { scene } = $derived(embedding);
   const hasCaption = $derived(embedding.has('sentence'));
   let screen = $state.raw<{ width: number; height: number }>(PROJECTOR_STAGE);
   let room = $state.raw<{ width: number; height: number; scale: number } | null>(null);
   const layout = $derived(projectorLayout(screen));
-  const { moment } = $derived(opening.picture);
+  const { moment } = $derived(session);
   const { question } = $derived(scene);
 
   const stepStops = $derived(scene.stops.filter(({ asks }) => asks === null));
@@ -44,14 +44,10 @@
     )?.asks ?? null,
   );
   const lead = $derived.by(() => {
-    if (opening.isRewinding) return t().rewinding;
     if (player.pace === 'fast-forward') return t().fastForwarding;
-    if (opening.isShown) return t().preview;
     if (answered !== null) return answerLine(answered);
     return caption.isAhead ? common().endOfStepLabel : '';
   });
-
-  $effect(() => (hasCaption ? opening.showEachTime() : undefined));
 
   function resized({ width, height }: { readonly width: number; readonly height: number }): void {
     // A deck hides the slides that are not near the current one.
