@@ -36,7 +36,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await page.getByRole('link', { name: 'Start the course' }).click();
   await expect(page).toHaveTitle('Leader and followers · isrscope');
   await simulator.idle();
-  await simulator.press('PageDown', 2);
+  await simulator.press('PageDown');
   const frame = await simulator.frame();
   await goBack(page);
   await expect(page.getByTestId('resume')).toContainText('Leader and followers · Step 2 of');

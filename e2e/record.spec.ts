@@ -151,10 +151,10 @@ test('a recorded video plays in the gallery, with captions and chapters @quick',
     expect(played.captions).toEqual([
       [
         0,
-        3.48,
-        expect.stringMatching(/^ISR changes and leader epochs in MiniKafka. Broker 2 lacks/),
+        3.51,
+        expect.stringMatching(/^ISR changes and leader epochs in MiniKafka. How can a broker lack/),
       ],
-      [3.48, 6, expect.stringMatching(/^[A-Z].+\.$/)],
+      [3.51, 6, expect.stringMatching(/^[A-Z].+\.$/)],
     ]);
     expect(played.chapters).toBeGreaterThanOrEqual(1);
     await page.getByRole('button', { name: 'Both replicas are in sync' }).click();

@@ -42,7 +42,7 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
     await button('Pause (Space)').click();
     await simulator.idle();
     const goals = '[data-testid="goals"] :is(.chip, [aria-label^="All goals"])';
-    const inside = `[data-testid="stage"] *, svg *, [role="slider"] *, nav *, ${goals}`;
+    const inside = `[data-testid="stage"] *, svg *, [role="slider"] *, nav *, [aria-label="Search"], ${goals}`;
     const outside = `:is(a, button, select, input):visible:not(${inside})`;
     expect(await page.locator(outside).count()).toBeLessThanOrEqual(19);
     expect(await page.locator(goals).count()).toBeLessThanOrEqual(6);

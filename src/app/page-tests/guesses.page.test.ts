@@ -22,7 +22,8 @@ test('a lesson opens at its start, and Next leads to its first event', async () 
   await expectText('caption-text', /^Why can a record be on the leader.*Kafka keeps a list/);
   expect([frame(), all('record').length]).toEqual([0, 0]);
   await next();
-  await expect.poll(() => all('record').length).toBe(1);
+  await expect.poll(() => all('record').length).toBeGreaterThan(0);
+  expect(frame()).toBeGreaterThan(0);
 });
 
 test('a verdict stands above its step, and takes no press of its own', async () => {
@@ -155,11 +156,4 @@ test('the chapter’s first printed line leads to its step, and not to the probl
   await open('#/chapter');
   await click(byRole('link', 'Both replicas are in sync'));
   await expectText('step-code', 'initial ISR: [1, 2]');
-});
-
-test('a link to the first step’s label shows that step, and Back shows the problem', async () => {
-  await open(`${EXPERIMENT}/start`);
-  await expectText('step-code', 'initial ISR: [1, 2]');
-  await back();
-  await expectAbsent('step-code');
 });

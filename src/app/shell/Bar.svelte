@@ -148,10 +148,7 @@
     nav {
       order: 1;
       width: 100%;
-      padding-bottom: var(--space-1);
-    }
-    header:not(.folds) {
-      padding-top: 3px;
+      padding-bottom: 3px;
     }
   }
 </style>
