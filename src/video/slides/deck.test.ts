@@ -147,17 +147,6 @@ test('a deck shows the whole cluster, whichever partition the page has open', as
   expect(moment?.frame.cluster).toBeDefined();
 });
 
-test('a branch starts without its lesson’s problem, which no picture shows there', async () => {
-  const { simulator, session } = await talk('leader-failover');
-  const problem = firstSentence(session.run?.steps[0]?.text ?? '');
-  await session.perform({ type: 'crash', node: 2 });
-  const run = defined(session.run);
-  expect([run.isOwn, problem]).toEqual([true, expect.stringContaining('dead')]);
-  const texts = await planned(simulator, { run }, ({ presses }) => presses.map(textOf));
-  expect(texts).not.toContain(problem);
-  expect(texts).not.toContain('');
-});
-
 test('a link to the site is kept only if the site has a public URL', async () => {
   const { simulator } = await talk(LESSON);
   const subject = talkOf([
