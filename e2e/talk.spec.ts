@@ -51,9 +51,7 @@ test('a what-if changes a setting, alone or with a fault', async ({ simulator, p
   await page.keyboard.press('End');
   await expect(currentStep(page)).toHaveText('Outcome');
   await page.keyboard.press('PageDown');
-  await expect(page.getByTestId('slide')).toContainText(
-    '1 record was lost with acks=1, against 0 with acks=all',
-  );
+  await expect(page.getByTestId('slide')).toContainText('“b” was acknowledged and then lost');
 
   await page.keyboard.press('w');
   await page.getByLabel('Also change a setting').selectOption('min.insync.replicas=1');

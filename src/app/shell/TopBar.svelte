@@ -150,7 +150,15 @@
     {/if}
     {#if showsRun && !foldsActions}
       {#each runActions as { name, Icon, perform }, index (index)}
-        <button type="button" class="quiet run-action" onclick={perform}><Icon />{name}</button>
+        <button
+          type="button"
+          class="quiet run-action"
+          aria-label={name}
+          title={name}
+          onclick={perform}
+        >
+          <Icon /><span class="word">{name}</span>
+        </button>
       {/each}
     {/if}
   </div>
@@ -214,9 +222,14 @@
     gap: 0;
     margin-left: auto;
   }
+  /* The title needs the room more. */
+  @media (width < 1200px) {
+    .word {
+      display: none;
+    }
+  }
   /* On a phone, the menu offers whatever is hidden here. */
   @media (width < 700px) {
-    .word,
     .run-action,
     .model:not(.badge) {
       display: none;
