@@ -246,9 +246,13 @@ export function unexplainedWait({
   memory,
 }: PartitionChange): Found | null {
   const { behind, requestsWaitMs } = history.harms;
-  const sinceMs = view.clients?.scoreboard.outageSinceMs ?? requestsWaitMs ?? behind?.sinceMs;
   const latestMs = view.nowMs - LONG_WAIT_MS;
-  if (sinceMs === undefined || memory.changedMs > latestMs) return null;
+  const sinceMs = Math.min(
+    view.clients?.scoreboard.outageSinceMs ?? Infinity,
+    requestsWaitMs ?? Infinity,
+    behind?.sinceMs ?? Infinity,
+  );
+  if (sinceMs > latestMs || memory.changedMs > latestMs) return null;
   const wait = openWaits(history.harms, view).find(
     ({ kind, fromMs }) => fromMs <= latestMs && !memory.explainedWaits.includes(kind),
   );
