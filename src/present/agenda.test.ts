@@ -41,6 +41,7 @@ test('the spoken text of a step is its narration and the question that it answer
     frame: 0,
     nowMs: 0,
     label: 'start',
+    mark: 'open' as const,
     name: 'Start',
     text: 'four',
   };

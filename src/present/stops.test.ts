@@ -4,6 +4,7 @@ import { letterOf, positionOf, stopFrom, stopsOf, stopsTo } from './stops';
 
 const step = (label: string, firstFrame: number, frame: number): StepInfo => ({
   label,
+  mark: 'append',
   name: label,
   commandNumber: frame,
   firstFrame,

@@ -84,6 +84,7 @@ function stepsOf(info: ComparisonInfo, frames: readonly FrameSentence[]): readon
       return {
         label: String(frame),
         name: lead || text,
+        mark: 'clock',
         commandNumber: step,
         firstFrame: (all[step - 1] ?? -1) + 1,
         frame,

@@ -25,6 +25,7 @@ import type { Failure } from './failure';
 import type { RunFaults } from './faults';
 import type { MetricTile, Staging, Subject } from './subject';
 import type { TryItInfo } from './try-it';
+import type { Mark } from '#engine/mark';
 import type { Importance } from '#engine/importance';
 
 export type { ComparisonSummary } from '#lessons/comparison';
@@ -291,6 +292,8 @@ export interface StepInfo {
   readonly label: string;
   /** The step's name as users see it. */
   readonly name: string;
+  /** The kind of event that the step is about, which chooses its icon and its colour. */
+  readonly mark: Mark;
   readonly commandNumber: CommandNumber;
   readonly firstFrame: FrameIndex;
   readonly frame: FrameIndex;

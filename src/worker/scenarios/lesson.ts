@@ -14,6 +14,7 @@ import { chosen } from '#i18n/texts';
 import { capitalized, roundedDuration } from '#i18n/words';
 import { captionOfStretch } from '#engine/story/caption';
 import { stepsIn } from '#engine/story/step';
+import { markOfFrames } from '#engine/story/step-mark';
 import type { TrackHandle } from '#engine/track-handle';
 import t from '#texts/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
@@ -93,9 +94,13 @@ export function scenarioSteps(
     return [stepInfo(track, 0, { label: 'opening', name: t().opening, text: null })];
   const localized = localizeScenario(scenario);
   const lessonSteps = [scenario.start, ...scenario.steps.slice(0, shared).map(({ beat }) => beat)];
-  const steps = lessonSteps.flatMap((step, commandNumber) =>
-    step === undefined ? [] : [stepInfo(track, commandNumber, localized.step(step))],
-  );
+  let previous = -1;
+  const steps = lessonSteps.flatMap((step, commandNumber) => {
+    if (step === undefined) return [];
+    const info = stepInfo(track, commandNumber, localized.step(step), previous);
+    previous = info.frame;
+    return info;
+  });
   if (isUserLessonId(scenario.id))
     return steps.map((info, at) => withCaption(track, info, steps[at - 1]));
   if (scenario.modelId !== 'minikafka') return steps;
@@ -136,10 +141,12 @@ function nameOfWait(track: TrackHandle, commandNumber: CommandNumber): string {
   return `+${roundedDuration(endOf(commandNumber) - endOf(commandNumber - 1))}`;
 }
 
+/** The step that ends with a command. It begins after frame `after`, which by default is just before that command. */
 function stepInfo(
   track: TrackHandle,
   commandNumber: CommandNumber,
   { label, name, text }: { label: string; name: string; text: string | null },
+  after: FrameIndex = (track.commandStarts[commandNumber] ?? 0) - 1,
 ): StepInfo {
   const firstFrame = track.commandStarts[commandNumber] ?? 0;
   const frame = track.lastFrameOf(commandNumber);
@@ -148,6 +155,7 @@ function stepInfo(
   return {
     label,
     name,
+    mark: markOfFrames(track, after, frame),
     text: caption,
     commandNumber,
     firstFrame,

@@ -1,5 +1,6 @@
 import type { FrameIndex } from '#core/ids';
 import { timeOf } from '#engine/frame-at-time';
+import { markOfStep } from '#engine/story/step-mark';
 import { concernsPartition, stepsIn, type StepKind } from '#engine/story/step';
 import { nameOfStep } from '#engine/story/step-name';
 import { textOfStep } from '#engine/story/step-text';
@@ -39,6 +40,7 @@ export function storyStepsOf(track: TrackHandle, after: FrameIndex): readonly St
     return {
       label: `${main.kind}-${main.frame}`,
       name: nameOfStep(step),
+      mark: markOfStep(track, step),
       text: textOfStep(track, step).text,
       commandNumber: track.commandNumberOf(to),
       firstFrame: Math.max(from, after + 1),

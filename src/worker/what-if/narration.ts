@@ -1,5 +1,6 @@
 /** A what-if as a short lesson: the cluster before it, the fault, the important moments, and the outcome. */
 import type { NamedSubject } from '#core/subject';
+import { markOfFrames } from '#engine/story/step-mark';
 import { timeOf } from '#engine/frame-at-time';
 import { clusterStateAt } from '#engine/story/cluster-state';
 import { stepsIn } from '#engine/story/step';
@@ -77,6 +78,7 @@ export function narrationOf(
           frame,
           commandNumber: track.commandNumberOf(frame),
           nowMs: timeOf(track, frame),
+          mark: markOfFrames(track, firstFrame - 1, frame),
         };
         const text =
           paragraph(fitted(texts)) || paragraph(fitted([clusterStateAt(track, frame).text]));

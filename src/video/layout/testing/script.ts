@@ -4,6 +4,7 @@ import { IMPORTANCE } from '#engine/importance';
 
 const step = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
   label,
+  mark: 'append',
   name: label,
   commandNumber: frame,
   firstFrame,

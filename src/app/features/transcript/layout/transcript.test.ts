@@ -14,6 +14,7 @@ const line = (index: number, nowMs = 0): FrameSentence => ({
 });
 const step = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
   label,
+  mark: 'append',
   name: label,
   commandNumber: firstFrame,
   firstFrame,

@@ -67,6 +67,7 @@ export const chapterOverview: Overview = {
 export function stepsAt(steps: Readonly<Record<string, number>>): readonly StepInfo[] {
   return Object.entries(steps).map(([label, frame], step) => ({
     label,
+    mark: 'append',
     name: label,
     commandNumber: step,
     firstFrame: frame,

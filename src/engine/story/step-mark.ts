@@ -1,0 +1,31 @@
+import type { FrameIndex } from '#core/ids';
+import { mostImportant } from '../importance';
+import type { Mark } from '../mark';
+import type { TrackHandle } from '../track-handle';
+import { byGravity, stepsIn, type StepKind, type StoryStep } from './step';
+
+/** The kinds of step that their deciding event's own mark would not show, such as a stall, which an append decides. */
+const MARKS: Partial<Record<StepKind, Mark>> = {
+  loss: 'lost',
+  duplicate: 'unknown',
+  twoLeaders: 'learned',
+  repair: 'started',
+  stall: 'waiting',
+  wait: 'waiting',
+  advance: 'highWatermark',
+  commit: 'acknowledged',
+};
+
+export function markOfStep({ rows }: TrackHandle, { main }: StoryStep): Mark {
+  return MARKS[main.kind] ?? rows.marks[main.frame] ?? 'routine';
+}
+
+/** The mark of the frames after `after`, up to and including `to`: that of their gravest step, or else of their most important event. */
+export function markOfFrames(track: TrackHandle, after: FrameIndex, to: FrameIndex): Mark {
+  const [gravest] = stepsIn(track.story, after, to)
+    .filter(({ main }) => main.frame > after)
+    .toSorted((one, other) => byGravity(one.main, other.main));
+  if (gravest !== undefined) return markOfStep(track, gravest);
+  const frame = mostImportant(track.rows.importances, { from: after + 1, to: to + 1 });
+  return track.rows.marks[frame ?? to] ?? 'routine';
+}
