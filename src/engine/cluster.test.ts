@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EventData } from '#core/event';
 import { oneRecord, registered, type ClusterPicture } from '#core/testing/cluster';
-import { overviewOf } from './overview';
 import { scriptedTrack, type ScriptedFrame } from './testing/scripted';
 
 const LOGS = { 1: '', 2: '', 3: '' };
@@ -211,10 +210,9 @@ describe('the cause of a frame in a cluster', () => {
   });
 });
 
-describe('the overview of a cluster', () => {
-  it('tells elections and ISR changes from other changes of the partition', () => {
-    const { marks, leaderBands } = overviewOf(track.rows, 100);
-    const markOf = (name: string) => marks[NAMES.indexOf(name)]?.mark;
+describe('the marks of a cluster', () => {
+  it('tell elections and ISR changes from other changes of the partition', () => {
+    const markOf = (name: string) => track.rows.marks[NAMES.indexOf(name)];
     expect(markOf('change')).toBe('isrShrank');
     expect(markOf('leaderless')).toBe('leaderless');
     expect(markOf('election')).toBe('elected');
@@ -224,10 +222,6 @@ describe('the overview of a cluster', () => {
     expect(markOf('proposal')).toBe('proposed');
     expect(markOf('office')).toBe('learned');
     expect(markOf('routine')).toBe('routine');
-    expect(leaderBands).toEqual([
-      { broker: 1, leaderEpoch: 0, from: 0, to: NAMES.indexOf('leaderless') },
-      { broker: 2, leaderEpoch: 2, from: NAMES.indexOf('election'), to: NAMES.length },
-    ]);
   });
 });
 

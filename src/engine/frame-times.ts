@@ -27,19 +27,20 @@ function interpolate(
   return before[to] + share * (after[to] - before[to]);
 }
 
+/** A range of positions in which `ms` of cluster time pass without news. */
+export interface Wait {
+  readonly from: number;
+  readonly to: number;
+  readonly ms: Ms;
+}
+
 /** The timeline's axis in playing time at normal speed, without the time for reading captions. */
 export interface PlayingAxis {
-  /** The playing time of every frame. */
+  /** Whether `times` has the exact time of every frame. Otherwise it has an estimate for a few frames of each step. */
+  readonly isMeasured: boolean;
   readonly times: FrameTimes;
-  /** The ranges of positions that are fast-forwarded: their `ms` of cluster time play faster than on a real clock. */
-  readonly fastForwards: readonly { readonly from: number; readonly to: number; readonly ms: Ms }[];
+  readonly waits: readonly Wait[];
 }
 
-/** A range of cluster time, measured from the start of the run. */
-export interface TimeRange {
-  readonly fromMs: Ms;
-  readonly toMs: Ms;
-}
-
-/** A run with more frames than this gets no playing axis, because that needs the transition to every frame. */
-export const PLAYING_AXIS_FRAMES_MAX = 1_000;
+/** The axis of a run with more frames than this is estimated, because measuring it needs the transition to every frame. */
+export const MEASURED_FRAMES_MAX = 1_000;

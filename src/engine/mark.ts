@@ -1,4 +1,4 @@
-/** How the timeline draws an event. The page defines each mark in its table of glyphs. */
+/** The kind of an event or a step, from which the page chooses an icon, a colour and a word. */
 export type Mark =
   | 'lost'
   | 'leaderless'
@@ -46,3 +46,13 @@ export type Mark =
   | 'fetch'
   | 'clock'
   | 'routine';
+
+export const FAULT_MARKS: readonly Mark[] = [
+  'leaderless',
+  'zoneFailed',
+  'diskFault',
+  'crashed',
+  'paused',
+  'link',
+  'closed',
+];

@@ -27,7 +27,7 @@ export class Movement {
       : this.spanTo(this.current?.to ?? this.context.session.index),
   );
   private readonly slider = $derived.by(() =>
-    stepSlider(this.span, this.context.session.overview?.playing?.times),
+    stepSlider(this.span, this.context.session.overview?.playing.times),
   );
   readonly isEmpty: boolean = $derived(this.span.from === this.span.to);
 

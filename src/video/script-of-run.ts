@@ -4,7 +4,7 @@ import type { Size } from './layout/size';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { movementsOn } from '#app/drawing/parts';
 import { stageArea } from './layout/stage-area';
-import { GLYPHS, stageColumns } from '#app/drawing/layout';
+import { stageColumns } from '#app/drawing/layout';
 import type { VideoScript } from './layout/script';
 import { spansOf } from './layout/spans';
 import { firstSentence } from '#i18n/words';
@@ -12,8 +12,6 @@ import { closingLink, pathOfRun } from './closing-link';
 import { scenarioOf } from '#app/run/scenario-of';
 import type { Session } from '#app/run/session.svelte.ts';
 
-/** More columns than any scenario has frames: nothing of the overview is thinned. */
-const EVERY_FRAME = 100_000;
 /** Finding what moves takes each picture's layout, so the later frames of a very long run play as on the page. */
 const MEASURED_FRAMES_MAX = 2_000;
 /** The page can respond between two requests for frames. */
@@ -38,7 +36,7 @@ export async function scriptOfRun(
     run.frames,
     async (range) => (await session.request({ type: 'durations', ...range })).durations,
   );
-  const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
+  const { frames: faults } = await session.request({ type: 'faultFrames' });
   const scenario = known === null || run.isOwn ? own : known;
   const isLesson = !run.isOwn && run.steps.some(({ frame }) => frame > 0);
   const opening = run.steps.find(({ frame }) => frame === 0)?.text ?? null;
@@ -64,7 +62,7 @@ export async function scriptOfRun(
     spans,
     steps: run.steps,
     questions: run.questions,
-    faults: overview.marks.filter(({ mark }) => GLYPHS[mark].isFault).map(({ frame }) => frame),
+    faults,
   };
 }
 

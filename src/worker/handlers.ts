@@ -9,7 +9,7 @@ import {
   metricChangesResponse,
   overviewResponse,
   sentencesResponse,
-  timeRangeResponse,
+  faultFramesResponse,
 } from './frames/queries';
 import {
   lazy,
@@ -201,7 +201,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
   frames: scriptedQuery(framesResponse),
   overview: scriptedQuery(overviewResponse),
-  timeRange: scriptedQuery(timeRangeResponse),
+  faultFrames: scriptedQuery(faultFramesResponse),
   spaceTime: investigating((code) => partitionQuery(code.spaceTimeResponse)),
   sentences: scriptedQuery(sentencesResponse),
   durations: scriptedQuery(durationsResponse),

@@ -154,9 +154,9 @@ describe('questions about frames', () => {
   test('the overview covers the run', async () => {
     const tab = openTab();
     await tab.ask({ type: 'openLast' });
-    const { overview } = await tab.ask({ type: 'overview', columns: 100 });
+    const { overview } = await tab.ask({ type: 'overview' });
     expect(overview.frames).toBe(8);
-    expect(overview.marks.map(({ mark }) => mark)).toContain('refused');
+    expect(overview.playing.times.at(-1)?.frame).toBe(7);
   });
 
   test('a selection is explained with its cause; a settled request by its outcome', async () => {

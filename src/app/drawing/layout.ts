@@ -15,8 +15,7 @@ export { laneOf, type StageLayout } from './stage/layout/regions';
 export type { PlainScene } from './stage/layout/plain';
 export { cardBox } from './stage/layout/backdrop';
 export { contentsOf, type Scene } from './stage/layout/scene';
-export { GLYPHS } from './timeline/layout/glyphs';
-export { clockText, runningClockText } from './timeline/layout/clock';
+export { clockText, runningClockText } from './timeline/clock';
 export type { ControlTargets, StagePlaces } from './stage/layout/places';
 export {
   CONTROL,

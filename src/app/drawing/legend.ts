@@ -1,3 +1,2 @@
 // The components that explain the marks. They are not in index.ts, all of which loads before the first frame.
 export { default as MarkList } from './stage/MarkList.svelte';
-export { default as TimelineKey } from './timeline/TimelineKey.svelte';

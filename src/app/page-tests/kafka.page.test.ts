@@ -1,6 +1,5 @@
 import { fireEvent, within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
-import { PLAYING_AXIS_FRAMES_MAX } from '#engine/frame-times';
 import { expectNumbers } from '../testing/metrics';
 import {
   act,
@@ -200,25 +199,6 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await expectNumbers({ 'ISR size': 3, 'high watermark': 2 });
   await tab('Why');
   await expectSentence('The ISR is now {1, 2, 3}.');
-});
-
-test('a scenario’s timeline marks the time that it fast-forwards @full', async () => {
-  await open('#/kafka/slow-follower/answered');
-  await byRole('img', '3.9 s of cluster time pass in fast-forward');
-});
-
-test('a timeline that is too long for a playing axis marks the idle time that it skips', async () => {
-  const waits = [5_000, ...Array.from({ length: PLAYING_AXIS_FRAMES_MAX }, () => 1)];
-  const run = {
-    format: 'isrscope-run/1',
-    title: 'Long',
-    modelId: 'minikafka',
-    scenarioId: null,
-    commands: waits.map((ms) => ({ type: 'advanceClock', ms })),
-  };
-  await open('#/library');
-  await upload(field('Open a file'), 'run.json', JSON.stringify(run));
-  await byRole('img', '5 s of idle time skipped before frame 1');
 });
 
 test('undo and redo survive a reload, and a new command goes on in the next run', async () => {

@@ -2,7 +2,7 @@ import { JUST_STARTED, nextPaint, PAINT_MAX_MS, STILL_MS, wait } from './pacing'
 import { nearestFrame, type Playable } from './playable';
 
 /** The playing speeds that the keys 1 to 5 select, as multiples of normal speed. */
-const SPEEDS = [0.5, 1, 2, 4, 8] as const;
+export const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
 /** A fast-forward plays at most this many frames and skips the earlier ones, because loading them would take too long. */
 const FAST_FORWARD_FRAMES = 300;

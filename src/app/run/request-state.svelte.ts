@@ -6,7 +6,7 @@ import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'frames',
   'overview',
-  'timeRange',
+  'faultFrames',
   'spaceTime',
   'sentences',
   'durations',

@@ -28,12 +28,12 @@ async function open(scenarioId: string, { at = 'start', asks = false } = {}) {
   await session.open({ type: 'openScenario', scenarioId, at });
   await session.preload();
   requests.length = 0;
-  const { times = [], fastForwards = [] } = session.overview?.playing ?? {};
+  const { times = [], waits = [] } = session.overview?.playing ?? {};
   return {
     ...context,
     run: defined(session.run),
     times,
-    fastForwards,
+    waits,
     frameRequests: () => requests.filter((type) => type === 'frames').length,
     clock: () => motionOf(defined(session.moment)).elapsedMs,
   };
@@ -75,16 +75,9 @@ test('Next goes on from a drag at the pace of the axis, and a step goes to a who
   expect(session.position).toBe(5);
 });
 
-test('the wait of lesson 4 is one fast-forward with a sixth of the axis', async () => {
-  const { times, fastForwards } = await open(LESSON);
-  expect(fastForwards.map(({ ms }) => Math.round(ms / 1_000))).toEqual([10]);
-  const { from, to } = defined(fastForwards[0]);
-  expect(timeAt(times, to) - timeAt(times, from)).toBeGreaterThan(timeAt(times, Infinity) / 6);
-});
-
 test('an action within a wait happens at the time on the clock', async () => {
-  const { player, session, selector, commands, fastForwards, clock } = await open(LESSON);
-  player.seek(defined(fastForwards[0]).to - 0.3);
+  const { player, session, selector, commands, waits, clock } = await open(LESSON);
+  player.seek(defined(waits[0]).to - 0.3);
   const shownMs = clock();
   selector.activate({ kind: 'broker', broker: 2 }, { x: 0, y: 0 });
   expect(clock()).toBe(shownMs);
@@ -107,33 +100,6 @@ test('a drag over frames that are not loaded asks only for its first and its new
   const { session, frameRequests } = await open(LESSON, { at: 'try' });
   await Promise.all(range(2, 15).map((frame) => session.seek(frame)));
   expect([session.position, frameRequests()]).toEqual([14, 2]);
-});
-
-describe('an axis in cluster time', () => {
-  test.each([
-    [0, 25_000],
-    [0, 8],
-    [10_640, 10_690],
-  ])('agrees with the clock from %i to %i ms', async (fromMs, toMs) => {
-    const { session, clock } = await open(ONE_MINUTE.scenarioId);
-    const { times } = await session.request({ type: 'timeRange', fromMs, toMs, columns: 100 });
-    for (const ms of range(fromMs, toMs, (toMs - fromMs) / 200)) {
-      await session.seek(positionAt(times, ms));
-      expect(Math.abs(clock() - ms)).toBeLessThan(0.5);
-    }
-  });
-
-  test('gives room to what happens at one instant', async () => {
-    const { session, run } = await open(LESSON);
-    const { times } = await session.request({
-      type: 'timeRange',
-      fromMs: 0,
-      toMs: 20_000,
-      columns: 100,
-    });
-    for (const position of range(0, run.frames - 1, 0.25))
-      expect(positionAt(times, timeAt(times, position))).toBeCloseTo(position);
-  });
 });
 
 test('a step’s slider follows playing time, and ends on whole frames', () => {

@@ -316,9 +316,11 @@ export class Session {
     return this.shown.playhead.frameAt(index);
   }
 
-  /** Loads every frame of a run that has a playing axis, so that a drag never waits for the worker. */
+  /** Loads every frame of a run whose axis is measured, so that a drag never waits for the worker. */
   preload(): Promise<void> {
-    return this.shown.frameStore.preload(this.overview?.playing?.times.length ?? 0);
+    return this.shown.frameStore.preload(
+      this.overview?.playing.isMeasured === true ? this.overview.frames : 0,
+    );
   }
 
   /** The frames that are shown as one with this frame, in a run with several partitions; undefined if there is none, or the frame is not loaded. */

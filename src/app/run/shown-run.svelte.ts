@@ -5,9 +5,7 @@ import { PinnedMetrics } from './pinned-metrics.svelte';
 import { Playhead } from './playhead.svelte';
 import type { RequestState } from './request-state.svelte';
 
-/** How many columns the timeline's overview has: about one for each of its pixels. */
-export const OVERVIEW_COLUMNS = 1200;
-/** An overview reads every frame, so a live run gets a new one only when it has grown by this share: a few pixels. */
+/** An overview reads every frame, so a live run gets a new one only with a step, or when it has grown by this share. */
 const OVERVIEW_GROWTH = 1 / 300;
 
 interface Listeners {
@@ -138,7 +136,10 @@ export class ShownRun {
     const { frameStore } = this;
     const last = run.frames - 1;
     const changedFrom = Math.min(this.lastFrame, last);
-    const isOverviewOld = run.frames >= (this.overview?.frames ?? 0) * (1 + OVERVIEW_GROWTH);
+    const { frames: covered = 0 } = this.overview ?? {};
+    const isOverviewOld =
+      run.frames >= Math.floor(covered * (1 + OVERVIEW_GROWTH)) ||
+      (run.steps.at(-1)?.frame ?? 0) >= covered;
     const index = Math.min(Math.ceil(this.playhead.wanted), last);
     const [frames, overview] = await Promise.all([
       frameStore.fetch(index),
@@ -159,16 +160,11 @@ export class ShownRun {
 
   private overviewOf(run: RunInfo): Promise<{ overview: Overview }> {
     const { runId, tryIt, draftOf, isOwn, live, scenarioId, capabilities } = run;
-    // Sandboxes, Try its and drafts get no playing axis, because they change too often to time all their frames.
+    // Sandboxes, Try its and drafts change too often to measure the playing time of all their frames.
     const isSandbox =
       isOwn && (live.from !== null || (scenarioId === null && capabilities.network));
-    const hasPlayingAxis = !isSandbox && tryIt === null && draftOf === null;
-    return this.requests.send({
-      type: 'overview',
-      runId,
-      columns: OVERVIEW_COLUMNS,
-      hasPlayingAxis,
-    });
+    const measures = !isSandbox && tryIt === null && draftOf === null;
+    return this.requests.send({ type: 'overview', runId, measures });
   }
 
   clear(): void {

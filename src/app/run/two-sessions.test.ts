@@ -30,7 +30,7 @@ function setUp() {
     right: new Session(client),
     otherTab: () => openTab({ ...options, tabs: browser.tab() }),
     isOpenInWorker: async (runId: string) =>
-      (await client.ask({ type: 'overview', runId, columns: 1 })).type === 'overview',
+      (await client.ask({ type: 'overview', runId })).type === 'overview',
     /** Starts an action and holds back the response to its first request of a type until the result is called. */
     async delay(type: Request['type'], action: () => Promise<unknown>) {
       isDelayed = (request) => request.type === type;

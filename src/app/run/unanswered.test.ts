@@ -1,8 +1,7 @@
-// Nothing on the screen gives an answer away. This asks every built-in question, and reads the cards and the timeline.
+// Nothing on the screen gives an answer away. This asks every built-in question, and reads the cards.
 import { expect, test } from 'vitest';
 import { clusterPictureOf } from '#app/drawing/cluster/layout/testing/pictures';
 import { framesOf, pictureOf } from '#app/drawing/stage/layout/testing/pictures';
-import { drawnRun } from '#app/drawing/timeline/layout/drawn-run';
 import { scenarios } from '#content/catalogue';
 import { COURSE } from '#content/course/order';
 import { CHAPTER_LESSONS } from '#content/chapter';
@@ -20,14 +19,13 @@ const others = scenarios.map(({ id }) => id).filter((id) => !lessons.includes(id
 async function opened(scenarioId: string) {
   const tab = openTab({ scenarios });
   const { run } = await tab.ask({ type: 'openScenario', scenarioId, at: 0 });
-  const { overview } = await tab.ask({ type: 'overview', runId: run.runId, columns: 1_000 });
   const frames = await framesOf(scenarioId);
   const momentOf = ({ askedAt }: QuestionInfo): Moment => ({
     before: null,
     frame: defined(frames[askedAt]),
     progress: 1,
   });
-  return { run, overview, momentOf };
+  return { run, momentOf };
 }
 
 /** The rows that name an error among the choices, the fate of a record on which the choices differ, or what a read will get. */
@@ -54,35 +52,11 @@ function tellingRows(moment: Moment, { about, choices }: QuestionInfo): string[]
 }
 
 test.each([...lessons, ...sampled(others, 12)])('%s gives no answer away', async (id) => {
-  const { run, overview, momentOf } = await opened(id);
-  for (const [index, question] of run.questions.entries()) {
+  const { run, momentOf } = await opened(id);
+  for (const question of run.questions) {
     expect(
       tellingRows(beforeAnswers(momentOf(question), run.questions, question), question),
     ).toEqual([]);
-
-    const drawn = drawnRun({
-      run,
-      whole: overview,
-      known: run.frames,
-      wholeMs: null,
-      heldSpanMs: null,
-      range: null,
-      details: null,
-      unrevealed: run.questions.slice(index),
-      steps: run.steps,
-      withheld: [],
-      width: 4_000,
-      detailed: true,
-      touch: false,
-    });
-    const isLater = ({ frame }: { frame: number }) => frame > question.askedAt;
-    expect(drawn.overview.marks.filter(isLater)).toEqual([]);
-    expect(drawn.offsetsUntil).toBe(question.askedAt + 1);
-    if (/isr|leader|partitions/i.test(question.about.of))
-      expect(drawn.until).toBe(question.askedAt + 1);
-    const words = JSON.stringify(drawn.markers);
-    const named = run.steps.filter((step) => isLater(step) && words.includes(`"${step.name}"`));
-    expect(named.map(({ name }) => name)).toEqual([]);
   }
 });
 

@@ -125,8 +125,7 @@
   );
   const hasCode = $derived(run?.steps[0]?.code !== undefined);
   const hasLoss = $derived(
-    run?.isOwn === false &&
-      session.overview?.marks.some(({ mark }) => mark === 'lost' || mark === 'truncated') === true,
+    run?.isOwn === false && run.steps.some(({ mark }) => mark === 'lost' || mark === 'truncated'),
   );
   const taken = $derived((hasCode ? TAKEN.code : 0) + (hasGuess ? TAKEN.verdict : 0));
   const rows = $derived(
@@ -406,13 +405,7 @@
         data-testid="timeline-area"
         {@attach observeSize(timelineResized)}
       >
-        <RunTimeline
-          editsFaults
-          detailed={detail.level === 'internals'}
-          phone={stacked.current}
-          shown={inSpaceTime ? shown : null}
-          ahead={run?.commandTypes.includes('runUntil') === true ? ahead : undefined}
-        />
+        <RunTimeline editsFaults thin={stacked.current} />
       </section>
     </div>
     {#if stacked.current}{@render viewSwitch()}{/if}

@@ -25,7 +25,7 @@
       onselect={selector.select}
       onwindow={session.holdWindow}
     />
-    <RunTimeline width={WIDTH} detailed />
+    <RunTimeline />
     <button
       type="button"
       onclick={() => {

@@ -10,7 +10,7 @@ import { stepsIn } from './step';
 import { sceneStartOf } from './subject';
 
 /** The playing time that each kind of content gets between two stops, at normal speed. The sum stays below {@link STEP_MS_MAX}. */
-const BUDGET_MS = { chain: 5_500, waits: 2_500, traffic: 1_500 };
+export const BUDGET_MS = { chain: 5_500, waits: 2_500, traffic: 1_500 };
 export const STEP_MS_MAX = 10_000;
 /** A step's main event gets this many times the playing time of another frame in its chain. */
 const MAIN_WEIGHT = 3;

@@ -25,7 +25,7 @@ async function cluster(): Promise<Tab> {
 
 /** Gives a command at the end; answers its last frame. */
 async function give(tab: Tab, command: Command): Promise<number> {
-  const after = (await tab.ask({ type: 'overview', columns: 10 })).overview.frames - 1;
+  const after = (await tab.ask({ type: 'overview' })).overview.frames - 1;
   return (await tab.ask({ type: 'perform', command, after })).frame;
 }
 
@@ -61,7 +61,7 @@ test('the picture does not wait for a preview', async () => {
   await Promise.all([
     looked.then(note('preview')),
     tab.ask({ type: 'frames', from: 0, to: 1, columns: 8 }).then(note('frames')),
-    tab.ask({ type: 'overview', columns: 8 }).then(note('overview')),
+    tab.ask({ type: 'overview' }).then(note('overview')),
   ]);
   expect(answered).toEqual(['frames', 'overview', 'preview']);
 });

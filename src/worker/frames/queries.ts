@@ -1,13 +1,14 @@
 import type { FrameIndex } from '#core/ids';
 import { WINDOW_RECORDS_MAX } from '#core/limits';
-import { PLAYING_AXIS_FRAMES_MAX, type TimeRange } from '#engine/frame-times';
-import { overviewOf } from '#engine/overview';
+import { MEASURED_FRAMES_MAX } from '#engine/frame-times';
+import { lanesOf } from '#engine/lanes';
+import { FAULT_MARKS } from '#engine/mark';
 import { lastMetricChanges } from '#engine/partitions/metric-totals';
 import { playingMs } from '#engine/playback/transition';
 import { modelOf } from '#models/index';
 import type { TrackHandle } from '#engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
-import { clusterAxisOf, framesAround, playingAxisOf } from './axes';
+import { estimatedAxis, measuredAxis } from './playing-axis';
 import { frameSentence } from './frame-data';
 import { framesWithPassages } from './passages';
 import type { Script } from './subject/script';
@@ -21,8 +22,6 @@ import { wrongInput } from '../validation/rejection';
 export const FRAMES_MAX = 400;
 /** The most sentences or durations in one response. */
 const SENTENCES_MAX = 1_000;
-/** The most columns that a timeline can request. */
-const COLUMNS_MAX = 8_000;
 
 /** The frames of a range as the page draws them, at most {@link FRAMES_MAX}. */
 export function framesResponse(track: TrackHandle, params: FramesParams, script: Script) {
@@ -61,29 +60,27 @@ export function durationsResponse(track: TrackHandle, range: FrameRange, { plan 
   return { type: 'durations', durations } as const;
 }
 
-/** The timeline's overview of the whole run, sampled to its columns. */
+/** What the timeline draws of the whole run. With `measures`, a short run gets its exact playing times. */
 export function overviewResponse(
   track: TrackHandle,
-  { columns, hasPlayingAxis = false }: { columns: number; hasPlayingAxis?: boolean },
-  { plan }: Script,
+  { measures = false }: { measures?: boolean },
+  script: Script,
 ) {
+  const { rows, frameCount } = track;
+  const isMeasured = measures && frameCount <= MEASURED_FRAMES_MAX;
   const overview = {
-    ...overviewOf(track.rows, clamp(columns, 'columns', COLUMNS_MAX)),
-    ...(hasPlayingAxis &&
-      track.frameCount <= PLAYING_AXIS_FRAMES_MAX && { playing: playingAxisOf(track, plan) }),
+    frames: frameCount,
+    startMs: rows.nowMs[0] ?? 0,
+    playing: isMeasured ? measuredAxis(track, script) : estimatedAxis(track),
+    lanes: lanesOf(rows),
   };
   return { type: 'overview', overview } as const;
 }
 
-/** The timeline's overview and time axis for one range of cluster time, for when the user has zoomed in. */
-export function timeRangeResponse(
-  track: TrackHandle,
-  params: TimeRange & { columns: number },
-  { plan }: Script,
-) {
-  const columns = clamp(params.columns, 'columns', COLUMNS_MAX);
-  const overview = overviewOf(track.rows, columns, framesAround(track, params));
-  return { type: 'timeRange', overview, times: clusterAxisOf(track, params, plan) } as const;
+/** The frames at which something fails. */
+export function faultFramesResponse({ rows }: TrackHandle) {
+  const frames = rows.marks.flatMap((mark, frame) => (FAULT_MARKS.includes(mark) ? frame : []));
+  return { type: 'faultFrames', frames } as const;
 }
 
 /** The last frame, up to and including `frame`, at which each metric of `listMetrics` changed; null if it never did. */

@@ -13,6 +13,8 @@ export interface FaultBar extends FaultSpan {
   readonly position: number;
   readonly label: string;
   readonly fromFrame: FrameIndex;
+  /** The frame at which the repair was complete; null while the fault lasts. */
+  readonly toFrame: FrameIndex | null;
   /** False for a fault that has no repair, such as a deleted log. Its bar ends where it begins. */
   readonly hasLength: boolean;
 }

@@ -9,7 +9,6 @@ import type { SandboxGoal } from '#core/sandbox-goal';
 import type { BrokerId, FrameIndex, Ms, CommandNumber } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { Pair } from '#engine/comparison/axis';
-import type { FrameTimes, TimeRange } from '#engine/frame-times';
 import type { Language } from '#i18n/languages';
 import type { AwaitedRecord } from '#lessons/awaited-record';
 import type { Cut } from '#lessons/edit';
@@ -295,14 +294,8 @@ export interface SimulatorRequests {
   // Queries about an open run. frames/queries.ts and investigate.ts describe them.
   frames: Call<OfPartition & FramesParams, Tagged<'frames', { frames: readonly FrameData[] }>>;
 
-  overview: Call<
-    OfPartition & { columns: number; hasPlayingAxis?: boolean },
-    Tagged<'overview', { overview: Overview }>
-  >;
-  timeRange: Call<
-    OfPartition & TimeRange & { columns: number },
-    Tagged<'timeRange', { overview: Overview; times: FrameTimes }>
-  >;
+  overview: Call<OfPartition & { measures?: boolean }, Tagged<'overview', { overview: Overview }>>;
+  faultFrames: Call<OfPartition, Tagged<'faultFrames', { frames: readonly FrameIndex[] }>>;
   spaceTime: Call<OfPartition & FrameRange, Tagged<'spaceTime', { spaceTime: SpaceTime }>>;
   sentences: Call<
     OfPartition & FrameRange,

@@ -25,6 +25,8 @@ import type { Failure } from './failure';
 import type { RunFaults } from './faults';
 import type { MetricTile, Staging, Subject } from './subject';
 import type { TryItInfo } from './try-it';
+import type { PlayingAxis } from '#engine/frame-times';
+import type { Lane } from '#engine/lanes';
 import type { Mark } from '#engine/mark';
 import type { Importance } from '#engine/importance';
 
@@ -32,13 +34,22 @@ export type { ComparisonSummary } from '#lessons/comparison';
 export type { Source } from '#lessons/scenario';
 export type { LiveMoment } from '#engine/live';
 export type { Mark } from '#engine/mark';
-export type { Gap, Overview } from '#engine/overview';
+export type { Lane, LaneState } from '#engine/lanes';
 export type { SpaceTime } from '#engine/space-time';
 
 /** Frames `from` (inclusive) to `to` (exclusive). The range is clamped to the run. */
 export interface FrameRange {
   readonly from: FrameIndex;
   readonly to: FrameIndex;
+}
+
+/** What the timeline draws of a whole run, which has `frames` frames. */
+export interface Overview {
+  readonly frames: number;
+  /** The cluster time of frame 0. */
+  readonly startMs: Ms;
+  readonly playing: PlayingAxis;
+  readonly lanes: readonly Lane[];
 }
 
 export interface FramesParams extends FrameRange {

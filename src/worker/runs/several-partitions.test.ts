@@ -5,7 +5,7 @@ import type { ClusterConfig } from '#core/model';
 import { isUnderReplicated } from '#core/partition-health';
 import { defined } from '#core/testing/defined';
 import { experimentCommands } from './experiments';
-import { overviewOf } from '#engine/overview';
+import { lanesOf } from '#engine/lanes';
 import { eachPartition } from '#engine/partitions/each-partition';
 import { groupAround } from '#engine/partitions/frame-group';
 import { finalScoreboard } from '#engine/partitions/totals';
@@ -129,8 +129,10 @@ describe('a run with several partitions', () => {
       eachPartition(track).filter((each) => isUnderReplicated(each.frame(frame).after.view)),
     ).map(({ length }) => length);
     expect(track.rows.underReplicated).toEqual(counted);
-    const steps = overviewOf(track.rows, 1_000).underReplicated?.map(({ value }) => value);
-    expect([...(steps?.slice(0, 2) ?? []), steps?.at(-1)]).toEqual([0, 3, 0]);
+    const periods = lanesOf(track.rows)[0]?.periods ?? [];
+    expect([...periods.slice(0, 2), periods.at(-1)]).toMatchObject(
+      [0, 3, 0].map((underReplicated) => ({ underReplicated })),
+    );
   });
 
   test('shows a fencing as one step with one caption', async () => {

@@ -16,7 +16,7 @@ export function faultBarsOf(track: TrackHandle): RunFaults {
   const bars = faultsOf(track)
     .filter(({ isRequest }) => isRequest !== true)
     .slice(-BARS_MAX)
-    .flatMap(({ position, fromMs, toMs, repair }): FaultBar | [] => {
+    .flatMap(({ position, fromMs, toMs, repair, repairedBy }): FaultBar | [] => {
       const command = track.commands[position];
       if (command === undefined) return [];
       const lasts = toMs === Infinity;
@@ -26,10 +26,13 @@ export function faultBarsOf(track: TrackHandle): RunFaults {
         fromMs: fromMs - originMs,
         toMs: lasts ? null : toMs - originMs,
         fromFrame: track.commandStarts[position + 1] ?? 0,
+        toFrame: lasts
+          ? null
+          : (track.commandStarts[(repairedBy.at(-1)?.position ?? position) + 1] ?? 0),
         hasLength: repair.length > 0,
       };
     });
-  const starts = bars.map(({ fromFrame }) => fromFrame);
+  const starts = bars.flatMap(({ fromFrame, toFrame }) => [fromFrame, toFrame ?? fromFrame]);
   const times = withTimeSamples(starts, nowMs, TIME_SLICES).map((frame) => ({
     frame,
     ms: (nowMs[frame] ?? 0) - originMs,

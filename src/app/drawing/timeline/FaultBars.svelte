@@ -1,67 +1,52 @@
 <script lang="ts">
-  import { onDestroy, tick } from 'svelte';
+  import { onDestroy, tick, untrack } from 'svelte';
   import type { FaultBar, RunFaults } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { FaultEditor } from './fault-editor.svelte';
   import FaultDialog from './FaultDialog.svelte';
-  import { placeBars, placeFixedBars, stripOf, type Grip } from './layout/fault-bars';
-  import type { Layout } from './layout/layout';
-  import type { TimeScale } from './layout/time-axis';
+  import { isInView, placeBars, type Grip } from './fault-bars';
+  import type { TimelineState } from './timeline-state.svelte';
   import t from '#texts/fault-bars';
 
-  /** A bar for each fault, from its start to its repair. The first lane lies over the row of step labels. */
+  /** A bar for each fault, from its start to its repair. */
   interface Props {
     readonly faults: RunFaults;
-    readonly scale: TimeScale;
-    readonly until: number;
-    readonly layout: Layout;
+    readonly timeline: TimelineState;
     readonly isEditable: boolean;
-    readonly isZoomed: boolean;
   }
-  const { faults, scale, until, layout, isEditable, isZoomed }: Props = $props();
+  const { faults, timeline, isEditable }: Props = $props();
   const id = $props.id();
 
+  /** The px from one row of bars to the next. */
+  const PITCH = 26;
+
   let root = $state<HTMLElement>();
-  const current = $derived({
-    ...faults,
-    bars: faults.bars.filter(
-      ({ fromMs, toMs }) =>
-        fromMs <= scale.fromMs + scale.spanMs && (toMs ?? Infinity) >= scale.fromMs,
-    ),
-    scale,
-    until,
-  });
   const editor = new FaultEditor(
     getRunContext(),
-    () => current,
+    untrack(() => timeline),
     (bar) => void refocus(bar),
   );
   onDestroy(editor.cancel);
 
-  const scene = $derived(editor.held ?? current);
-  const atRest = $derived((isEditable ? placeBars : placeFixedBars)(scene.bars, scene));
-  const lanes = $derived(atRest.map(({ lane }) => lane));
-  const strip = $derived(stripOf(layout, lanes, isEditable));
+  const { view } = $derived(timeline);
+  const bars = $derived(faults.bars.filter((bar) => isInView(bar, view)));
+  const atRest = $derived(placeBars(bars, view));
+  const rows = $derived(atRest.map(({ row }) => row));
   const placed = $derived.by(() => {
     const { moved } = editor;
     if (moved === null) return atRest;
     const labelled = { ...moved, label: spanText(moved) };
-    const bars = scene.bars.map((bar) => (bar.position === moved.position ? labelled : bar));
-    return placeBars(bars, scene, lanes).map((each) =>
-      each.bar === labelled ? { ...each, bar: moved } : each,
+    return placeBars(
+      bars.map((bar) => (bar.position === moved.position ? labelled : bar)),
+      view,
+      rows,
     );
   });
-  const endMs = $derived(scene.times.at(-1)?.ms ?? 0);
+  const endMs = $derived(faults.times.at(-1)?.ms ?? 0);
 
-  /** The length of the axis during a gesture, and otherwise null. */
-  export function heldSpanMs(): number | null {
-    return editor.held?.scale.spanMs ?? null;
-  }
-
-  /** An end that a zoomed axis leaves out has no grip. */
-  function isShown(ms: number): boolean {
-    const { fromMs, spanMs } = scene.scale;
-    return !isZoomed || (fromMs <= ms && ms <= fromMs + spanMs);
+  /** An end that the view leaves out has no grip. */
+  function isShown(frame: number): boolean {
+    return view.xOf(frame) >= 0 && view.xOf(frame) <= view.width;
   }
 
   const seconds = (ms: number): number => Math.round(ms / 100) / 10;
@@ -87,9 +72,9 @@
     const index = atRest.findIndex(
       ({ bar }) => bar.label === changed?.label && bar.fromMs === changed.fromMs,
     );
-    const owner = root?.children[index] ?? root?.parentElement;
+    const owner = root?.children[index] ?? root?.closest('.tracks');
     if (index !== -1 && owner?.contains(focused) === true) return;
-    owner?.querySelector<HTMLElement>('[role="slider"][tabindex="0"]')?.focus();
+    owner?.querySelector<HTMLElement>(':scope > [role="slider"][tabindex="0"]')?.focus();
   }
 </script>
 
@@ -127,24 +112,23 @@
 <div
   bind:this={root}
   class="faults"
-  class:scrolls={strip.scrolls}
   role="group"
   aria-label={t().faults}
   aria-busy={editor.isBusy}
   hidden={placed.length === 0}
-  style:margin-top="{-strip.overlap}px"
-  style:height="{strip.height}px"
-  style:--bar-height="{strip.barHeight}px"
+  style:height="{(Math.max(0, ...rows) + 1) * PITCH}px"
 >
-  {#each placed as { bar, lane, from, to, left, right, label, labelAt }, index (index)}
+  {#each placed as { bar: drawn, row, from, to, left, right, labelAt, labelRoom }, index (index)}
+    {@const { label, fromFrame, toFrame } = bars[index] ?? drawn}
+    {@const bar = { ...drawn, label }}
     <div
       class="fault"
       data-testid="fault-bar"
       role={isEditable ? undefined : 'img'}
-      aria-label={isEditable ? undefined : t().described(bar.label, spanText(bar))}
+      aria-label={isEditable ? undefined : t().described(label, spanText(bar))}
       style:left="{left}px"
       style:width="{right - left}px"
-      style:top="{lane * strip.pitch}px"
+      style:top="{row * PITCH}px"
     >
       <div
         class="bar"
@@ -152,12 +136,13 @@
         style:left="{from - left}px"
         style:width="{to - from}px"
       ></div>
-      <span class="label {labelAt}" aria-hidden="true">{label}</span>
+      <span class="label {labelAt}" aria-hidden="true" style:max-width="{labelRoom}px">
+        {drawn.label}
+      </span>
       {#if isEditable}
-        {@const { fromMs, toMs } = atRest[index]?.bar ?? bar}
-        {#if bar.hasLength && isShown(fromMs)}{@render handle(bar, 'start')}{/if}
+        {#if bar.hasLength && isShown(fromFrame)}{@render handle(bar, 'start')}{/if}
         {@render handle(bar, 'whole')}
-        {#if bar.hasLength && isShown(toMs ?? endMs)}{@render handle(bar, 'end')}{/if}
+        {#if bar.hasLength && isShown(toFrame ?? Infinity)}{@render handle(bar, 'end')}{/if}
       {/if}
     </div>
   {/each}
@@ -177,24 +162,18 @@
 <style>
   .faults {
     position: relative;
-    grid-column: -2;
-    contain: strict;
-    pointer-events: none;
-  }
-  .scrolls {
-    overflow: hidden auto;
-    pointer-events: auto;
+    margin-top: 1px;
   }
   .fault {
     position: absolute;
     display: flex;
-    height: var(--bar-height);
+    height: 24px;
     color: var(--bad);
   }
   .bar {
     position: absolute;
-    height: 100%;
-    border: 1.5px solid;
+    inset-block: 1px;
+    border: 1px solid;
     border-radius: var(--radius-l);
     background: var(--bad-bg);
   }
@@ -205,11 +184,15 @@
   .label {
     position: absolute;
     font-weight: 600;
-    line-height: var(--bar-height);
+    overflow: clip;
+    font-size: 12.5px;
+    line-height: 24px;
+    text-overflow: ellipsis;
     white-space: nowrap;
   }
   .inside {
     inset: 0;
+    margin-inline: auto;
     text-align: center;
   }
   .before {
@@ -224,7 +207,6 @@
     border-radius: var(--radius-l);
     outline-offset: -2px;
     cursor: col-resize;
-    pointer-events: auto;
     touch-action: pan-y;
   }
   .whole {
@@ -237,7 +219,8 @@
   .grip:not(.whole)::before {
     content: '';
     position: absolute;
-    inset: 6px 9px;
-    border-inline: 1.5px solid;
+    inset: 7px 10.5px;
+    border-radius: 2px;
+    background: currentColor;
   }
 </style>

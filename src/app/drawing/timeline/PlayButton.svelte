@@ -1,15 +1,16 @@
 <script lang="ts">
+  import Pause from '@lucide/svelte/icons/pause';
+  import Play from '@lucide/svelte/icons/play';
   import type { Player } from '../../run/player.svelte';
   import t from '#texts/timeline';
 
+  /** A parent can set its diameter with `--play-size`. */
   const { player }: { player: Player } = $props();
   const playLabel = $derived(player.playing ? t().pauseButton : t().playButton);
 </script>
 
 <button type="button" class="play" aria-label={playLabel} title={playLabel} onclick={player.toggle}>
-  <svg viewBox="-10 -10 20 20" aria-hidden="true">
-    <path d={player.playing ? 'M-5,-6H-2V6H-5ZM2,-6H5V6H2Z' : 'M-4,-6.5L7,0L-4,6.5Z'} />
-  </svg>
+  {#if player.playing}<Pause fill="currentColor" />{:else}<Play fill="currentColor" />{/if}
 </button>
 
 <style>
@@ -17,23 +18,17 @@
     flex: none;
     display: grid;
     place-items: center;
+    width: var(--play-size, 48px);
+    height: var(--play-size, 48px);
     padding: 0;
-    width: 46px;
-    height: 46px;
     border: 0;
     border-radius: 50%;
-    background: var(--accent);
-    color: var(--on-accent);
-    fill: currentColor;
+    background: var(--ink);
+    color: var(--on-ink);
+    font-size: var(--text-m);
   }
   .play:hover {
-    box-shadow: 0 0 0 4px var(--accent-bg);
-  }
-  svg {
-    width: 24px;
-    height: 24px;
-    stroke: currentColor;
-    stroke-width: 1.6;
-    stroke-linejoin: round;
+    background: var(--accent);
+    color: var(--on-accent);
   }
 </style>

@@ -1,71 +1,113 @@
-<script lang="ts">
-  import type { Snippet } from 'svelte';
-  import type { Overview, RunInfo } from '#worker/protocol/index';
-  import { getRunContext } from '../../run/context';
-  import { preloadRuns } from '../../run/preloading.svelte';
-  import RunTracks from './RunTracks.svelte';
-  import RunTransport from './RunTransport.svelte';
-  import Timeline from './Timeline.svelte';
+<script lang="ts" module>
+  import { Chunk } from '../../ui/chunk.svelte';
 
-  /** The playback controls and the tracks of the run in context. It sets its own height. */
-  interface Props {
-    /** Adds the log end offset and high watermark lines, a glyph for each event, and single-frame buttons. */
-    readonly detailed?: boolean;
-    /** Lets the user drag the faults of their own runs. */
-    readonly editsFaults?: boolean;
-    /** Makes the targets large enough for a finger. */
-    readonly phone?: boolean;
-    /** The frames that the space-time view shows; `to` is exclusive. */
-    readonly shown?: { readonly from: number; readonly to: number } | null;
-    /** A row about what happens next, shown under a detailed timeline. */
-    readonly ahead?: Snippet | undefined;
-    /** By default the timeline fills the width of its parent. */
-    readonly width?: number;
-    /** These default to the run in context. */
-    readonly run?: RunInfo;
-    readonly overview?: Overview;
-  }
-  const {
-    detailed = false,
-    editsFaults = false,
-    phone = false,
-    shown = null,
-    ahead,
-    ...given
-  }: Props = $props();
-  const { session } = getRunContext();
-  preloadRuns(session);
-
-  const run = $derived(given.run ?? session.run);
-  const overview = $derived(given.overview ?? session.overview);
+  const menuChunk = new Chunk(() => import('./PlaybackMenu.svelte'));
 </script>
 
-<Timeline width={given.width}>
-  {#snippet children(width, stacked)}
-    {#if run !== null && overview !== null}
-      {@const isCompact = stacked && overview.underReplicated === undefined}
-      <RunTransport {stacked} {isCompact} {detailed} />
-      <RunTracks
-        {run}
-        {overview}
-        {width}
-        {detailed}
-        {editsFaults}
-        {stacked}
-        {isCompact}
-        touch={phone}
-        {shown}
-      />
-      {#if detailed && ahead !== undefined}<div class="ahead">{@render ahead()}</div>{/if}
-    {/if}
-  {/snippet}
-</Timeline>
+<script lang="ts">
+  import Rows3 from '@lucide/svelte/icons/rows-3';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { getRunContext } from '../../run/context';
+  import { preloadRuns } from '../../run/preloading.svelte';
+  import type { FrameRange } from './axis';
+  import Clock from './Clock.svelte';
+  import PlayButton from './PlayButton.svelte';
+  import Tracks from './Tracks.svelte';
+  import t from '#texts/timeline';
+
+  /** The band under the stage, for the run in context. Only folding and unfolding the lanes changes its height. */
+  interface Props {
+    /** The form for a phone, a slide or an embed, whose chapters have no names. */
+    readonly thin?: boolean;
+    /** Lets the user drag the faults of their own runs. */
+    readonly editsFaults?: boolean;
+    /** The part of the run to show. By default it is all of it. */
+    readonly range?: FrameRange;
+  }
+  const {
+    thin = false,
+    editsFaults = false,
+    range = { first: 0, last: Infinity },
+  }: Props = $props();
+  const { session, player } = getRunContext();
+  preloadRuns(session);
+
+  const { run, overview } = $derived(session);
+  const highWindow = new MediaQuery('height >= 720px');
+  let chosen = $state<boolean | null>(null);
+  const isSandbox = $derived(editsFaults && run?.isOwn === true && run.scenarioId === null);
+  const hasLanes = $derived(chosen ?? (isSandbox && !thin && highWindow.current));
+</script>
+
+{#snippet fold()}
+  <button
+    type="button"
+    class:quiet={!thin}
+    aria-label={t().lanesButton}
+    title={t().lanesButton}
+    aria-expanded={hasLanes}
+    onclick={() => (chosen = !hasLanes)}
+  >
+    <Rows3 />
+    {#if thin}{t().lanesButton}{/if}
+  </button>
+{/snippet}
+
+{#snippet clock()}
+  <Clock {thin}>
+    {@const PlaybackMenu = menuChunk.load().module?.default}
+    {#if PlaybackMenu !== undefined}<PlaybackMenu />{/if}
+    {#if thin}{@render fold()}{/if}
+  </Clock>
+{/snippet}
+
+<div
+  class="timeline"
+  class:thin
+  class:unfolded={hasLanes}
+  data-timeline
+  role="group"
+  aria-label={t().controlsName}
+>
+  <PlayButton {player} />
+  {#if !thin}{@render clock()}{/if}
+  {#if run !== null && overview !== null}
+    <Tracks {run} {overview} {thin} {range} {hasLanes} {editsFaults} />
+  {/if}
+  {@render (thin ? clock : fold)()}
+</div>
 
 <style>
-  .ahead {
-    grid-column: 1 / -1;
-    order: 2;
-    min-height: 32px;
-    padding: 0 var(--space-5) var(--space-1);
+  .timeline {
+    --row: 48px;
+    --lanes: 104px;
+    --inset: 13px;
+    display: flex;
+    align-items: start;
+    gap: var(--space-2);
+    height: calc(var(--row) + 2 * var(--inset));
+    padding: var(--inset) var(--space-3) 0 20px;
+    user-select: none;
+    -webkit-user-select: none;
+  }
+  .thin {
+    --row: 44px;
+    --inset: 4px;
+    --play-size: 44px;
+    padding-inline: var(--space-3) var(--space-1);
+  }
+  .unfolded {
+    height: calc(var(--inset) + var(--row) + var(--lanes) + 2px);
+  }
+  .timeline > :global(:not(.tracks)) {
+    flex: none;
+  }
+  .quiet {
+    min-height: var(--row);
+    margin-left: auto;
+  }
+  .quiet[aria-expanded='true']:not(:hover) {
+    background: none;
+    color: var(--accent);
   }
 </style>

@@ -1,227 +1,245 @@
-<script lang="ts">
-  import type { Snippet } from 'svelte';
-  import { reachedStep } from '#engine/reached-step';
-  import Bands from './Bands.svelte';
-  import EventGlyphs from './EventGlyphs.svelte';
-  import FastForwards from './FastForwards.svelte';
-  import StepNames from './StepNames.svelte';
-  import Steps from './Steps.svelte';
-  import { hasDot, namesAbove } from './layout/step-names';
-  import { chooseLabels, withCurrent } from './layout/steps';
-  import { targetAt, type Drawn, type Target } from './layout/target';
-  import t from '#texts/timeline';
-  import { scrub, type Point } from './scrub';
+<script lang="ts" module>
+  import { Chunk } from '../../ui/chunk.svelte';
 
-  /** Everything that is drawn along the frames, under one slider. */
-  interface Props {
-    readonly drawn: Omit<Drawn, 'labels'>;
-    readonly names: readonly string[];
-    readonly width: number;
-    readonly frames: number;
-    /** The frames that the pointer can reach. */
-    readonly known?: number;
-    /** Where the placeholder for hidden frames begins. */
-    readonly hiddenFrom?: number;
-    readonly position: number;
-    /** The position, rounded up. Given separately, it spares the steps' marks a look at every paint. */
-    readonly index?: number;
-    /** The frame of the step that the playhead is in, which can lie ahead. */
-    readonly captioned?: number | undefined;
-    readonly valueText: string;
-    readonly onseek: (position: number) => void;
-    readonly ondrag?: (drags: boolean) => void;
-    /** More rows under the bands. */
-    readonly details?: Snippet;
-    /** Marks on top of the slider. */
-    readonly children?: Snippet;
-    readonly coloursEpochs?: boolean;
-    /** False where something else takes their row. */
-    readonly hasLabels?: boolean;
-  }
-  const {
-    drawn,
-    names,
-    width,
-    frames,
-    known = frames,
-    hiddenFrom = frames,
-    position,
-    index = Math.ceil(position),
-    captioned,
-    valueText,
-    onseek,
-    ondrag,
-    details,
-    children,
-    coloursEpochs = false,
-    hasLabels = true,
-  }: Props = $props();
-
-  const { layout, scale, bands, idle, markers, marks = [], fastForwards = [] } = $derived(drawn);
-  const { namesY } = $derived(layout);
-  const fixedLabels = $derived((namesY === null ? chooseLabels : namesAbove)(markers, scale));
-  const stops = $derived(namesY === null ? markers : markers.filter(hasDot));
-  const current = $derived(stops[reachedStep(stops, captioned ?? index) ?? -1]);
-  const labels = $derived.by(() => {
-    if (namesY === null) return hasLabels ? withCurrent(fixedLabels, current, scale) : [];
-    const isNamed =
-      current === undefined || fixedLabels.some(({ frame }) => frame === current.frame);
-    return isNamed ? fixedLabels : namesAbove(markers, scale, current);
-  });
-  /** The playhead's handle stays below the names. */
-  const handleTop = $derived(namesY === null ? 0 : layout.topY - 11);
-  // In most paints it moves by less than a pixel, which is not worth the browser's work.
-  const playheadX = $derived(Math.round(scale.center(position)));
-
-  /** The mouse's position in the slider. */
-  let mouse = $state.raw<Point | null>(null);
-  const hovered = $derived(mouse === null ? null : targetUnder(mouse));
-
-  function targetUnder({ x, y }: Point): Target {
-    return targetAt({ x: x + layout.left, y }, { ...drawn, labels });
-  }
+  const lanesChunk = new Chunk(() => import('./RunLanes.svelte'));
+  const previewChunk = new Chunk(() => import('./Preview.svelte'));
 </script>
 
-<div class="tracks" style:height="{layout.height}px">
-  <div role="group" aria-label={t().tracksName}>
-    <Bands {names} {coloursEpochs} {bands} {idle} {layout} {scale} until={hiddenFrom} />
-    <FastForwards marks={fastForwards} y={layout.topY} />
-    {@render details?.()}
-    <svg width="100%" height={layout.ticksTop} role="presentation">
-      <EventGlyphs {marks} y={layout.marksY} isGraded={layout.details !== null} />
-    </svg>
-    <Steps {markers} labels={namesY === null ? labels : []} {current} {index} {layout} />
-    {#if namesY !== null}
-      {@const hasDots = marks.length === 0 || layout.details !== null}
-      <StepNames {markers} {labels} {current} {layout} {namesY} {hasDots} />
-    {/if}
-  </div>
-  <!-- The element that moves has almost no style, because that is computed again for every paint. -->
-  <div class="playhead" data-playhead style:transform="translateX({playheadX}px)">
-    <div
-      class="needle"
-      style:top="{handleTop}px"
-      style:height="{layout.ticksTop + 2 - handleTop}px"
-    ></div>
-  </div>
+<script lang="ts">
+  import { getRunContext } from '../../run/context';
+  import { durationText } from '../../ui/layout/duration';
+  import { observeSize } from '../../ui/observe-size';
+  import Chapters from './Chapters.svelte';
+  import { scrub } from './scrub';
+  import { isTold } from './secrets';
+  import { sliderText } from './slider-text';
+  import { TimelineState, type Shown } from './timeline-state.svelte';
+  import { pressedPosition } from './view';
+  import t from '#texts/timeline';
+
+  /** Everything along the axis, under one slider. While a run plays, only the playhead moves with each paint. */
+  interface Props extends Shown {
+    readonly hasLanes: boolean;
+    readonly editsFaults: boolean;
+  }
+  const props: Props = $props();
+  const { run, thin, hasLanes, editsFaults } = $derived(props);
+  const context = getRunContext();
+  const { session, player } = context;
+  const timeline = new TimelineState(context, () => props);
+  const { axis, view, width, told } = $derived(timeline);
+
+  // In most paints it moves by less than a pixel, which is not worth the browser's work.
+  const playheadX = $derived(Math.round(timeline.playheadX));
+  const forkX = $derived(run.forkedFrom === null ? -1 : view.xOf(run.forkedFrom.frame));
+
+  /** The mouse's px from the left edge; null while it is elsewhere or pressed. */
+  let mouseX = $state<number | null>(null);
+  const hovered = $derived.by(() => {
+    if (mouseX === null) return null;
+    const position = timeline.reachable(pressedPosition(view, mouseX));
+    const piece = view.pieces.find(({ to }) => position <= to);
+    if (piece === undefined) return null;
+    const index = thin || position > told ? null : Math.ceil(position);
+    if (!isTold(piece, told)) return { x: mouseX, index, name: t().hiddenFuture };
+    const name =
+      piece.kind === 'gap'
+        ? t().waitName(durationText(piece.ms))
+        : (piece.step?.name ?? t().tailName);
+    return { x: mouseX, index, name };
+  });
+
+  const scrubbing = scrub({
+    positionUnder: (x, y) =>
+      timeline.reachable(y === -Infinity ? view.positionAt(x) : pressedPosition(view, x)),
+    onseek: (position) => {
+      player.seek(position);
+    },
+    ondrag: timeline.press,
+    onhover: (point) => (mouseX = point?.x ?? null),
+  });
+</script>
+
+<svelte:window onkeydown={() => (mouseX = null)} />
+
+<div
+  class="tracks"
+  class:thin
+  class:unfolded={hasLanes}
+  {@attach observeSize((size) => (timeline.width = size.width))}
+>
+  <Chapters
+    pieces={view.pieces}
+    current={timeline.current}
+    shownTo={timeline.shownTo}
+    {told}
+    {thin}
+  />
+  {#if hasLanes}
+    {@const RunLanes = lanesChunk.load().module?.default}
+    {#if RunLanes !== undefined}<RunLanes {timeline} {editsFaults} {scrubbing} />{/if}
+  {/if}
+  {#if run.isOwn}
+    <!-- It covers the room for what is yet to happen, including the frames that live play has computed ahead. -->
+    <div class="clip">
+      <div
+        class="ahead"
+        style:transform="translateX({player.isLive ? playheadX : view.xOf(Infinity)}px)"
+      ></div>
+    </div>
+  {/if}
+  {#if forkX >= 0 && forkX <= width}
+    <div class="fork" role="img" aria-label={t().branchPoint} style:left="{forkX}px"></div>
+  {/if}
+  <div class="playhead" data-playhead style:transform="translateX({playheadX}px)"></div>
   <div
     class="slider"
-    class:over-mark={hovered?.isMark}
     role="slider"
     tabindex="0"
     aria-label={t().sliderName}
     aria-valuemin={0}
-    aria-valuemax={frames - 1}
-    aria-valuenow={index}
-    aria-valuetext={valueText}
-    style:left="{layout.left}px"
-    style:width="{layout.width}px"
-    style:--ring-height="{layout.ticksTop}px"
-    {@attach scrub({
-      positionUnder: (x, y) => Math.min(known - 1, targetUnder({ x, y }).position),
-      onseek,
-      ondrag,
-      onhover: (point) => {
-        mouse = point;
-      },
-    })}
+    aria-valuemax={run.frames - 1}
+    aria-valuenow={session.index}
+    aria-valuetext={sliderText(context, timeline.steps, told)}
+    {@attach scrubbing}
   ></div>
-  {@render children?.()}
-  {#if mouse !== null && hovered !== null}
-    {@const x = mouse.x + layout.left}
-    <p
-      class="tooltip"
-      data-testid="timeline-tooltip"
-      aria-hidden="true"
-      style:top="{mouse.y < 44 ? mouse.y + 14 : mouse.y - 38}px"
-      style:left={x < width / 2 ? `${x + 12}px` : null}
-      style:right={x < width / 2 ? null : `${width - x + 12}px`}
+  {#if axis.length > width + 1 && !thin}
+    <!-- The keys move through the whole run, so this bar is only for the pointer. -->
+    <div
+      class="whole"
+      data-testid="whole-run"
+      {@attach scrub({
+        positionUnder: (x) => timeline.reachable(axis.positionAt((x / width) * axis.length)),
+        onseek: (position) => {
+          player.seek(position);
+        },
+        ondrag: player.drag,
+      })}
     >
-      {hovered.tooltip}
-    </p>
+      <div
+        style:left="{(100 * timeline.offset) / timeline.length}%"
+        style:width="{(100 * width) / timeline.length}%"
+      ></div>
+    </div>
+  {/if}
+  {#if hovered !== null}
+    {@const Preview = previewChunk.load().module?.default}
+    {#if Preview !== undefined}<Preview {...hovered} {width} />{/if}
   {/if}
 </div>
-
-<svelte:window
-  onkeydown={() => {
-    mouse = null;
-  }}
-/>
 
 <style>
   .tracks {
     position: relative;
-    contain: layout;
+    flex: 1;
+    min-width: 0;
+    height: var(--row);
+    margin-inline: var(--space-1);
     forced-color-adjust: none;
   }
+  .unfolded {
+    height: calc(var(--row) + var(--lanes));
+  }
+  .clip,
+  .ahead,
+  .ahead::before,
+  .fork,
   .playhead,
+  .playhead::before,
   .slider,
-  .tooltip {
+  .slider::before,
+  .whole,
+  .whole div {
     position: absolute;
   }
-  /* A mark shows inside the playhead's handle. */
-  svg {
-    position: absolute;
-    top: 0;
-    z-index: 1;
+  .clip {
+    inset: 0;
+    contain: strict;
     pointer-events: none;
   }
-  .playhead {
-    top: 4px;
-    left: -1px;
+  .ahead {
+    inset: 0;
+    background: var(--page);
     will-change: transform;
   }
-  .needle {
-    position: relative;
+  .ahead::before {
+    content: '';
+    inset: 6px 0 auto 1.5px;
+    height: 36px;
+    border-radius: 9px;
+    background: var(--button);
+  }
+  .fork {
+    top: -1px;
+    translate: -50%;
+    border: 5px solid transparent;
+    border-top: 6px solid var(--ink2);
+  }
+  .playhead {
+    top: 0;
+    left: -1px;
     width: 2px;
+    height: 100%;
+    background: var(--ink);
+    pointer-events: none;
+    will-change: transform;
+  }
+  .playhead::before {
+    content: '';
+    inset: -2px -6px auto;
+    height: 52px;
+    border: 2.5px solid var(--page);
+    border-radius: 7px;
     background: var(--ink);
   }
-  .needle::before {
-    content: '';
-    position: absolute;
-    top: -3px;
-    left: -9px;
-    width: 20px;
-    height: 20px;
-    border: 2px solid var(--ink);
-    border-radius: 50%;
-    background: var(--page);
-  }
   .slider {
-    z-index: 2;
-    top: 0;
-    height: 100%;
+    inset: 0 0 auto;
+    height: var(--row);
+    border-radius: var(--radius-m);
+    cursor: pointer;
+    touch-action: pan-y;
+  }
+  /* The playhead can be taken at either end too. */
+  .slider::before {
+    content: '';
+    inset: 0 -10px;
+  }
+  .whole {
+    inset: -13px 0 auto;
+    height: 15px;
+    padding-block: 6px;
+    background: var(--button) content-box;
     cursor: ew-resize;
     touch-action: pan-y;
   }
-  /* The handle can be taken at either end too. */
-  .slider::before {
-    content: '';
-    position: absolute;
-    inset: 0 -11px;
+  .whole div {
+    min-width: 6px;
+    height: 3px;
+    border-radius: 2px;
+    background: var(--ink3);
   }
-  .over-mark {
-    cursor: pointer;
+  .whole:hover div {
+    background: var(--accent);
   }
-  .slider:focus-visible {
-    outline: none;
+  .thin {
+    margin-inline: 10px var(--space-1);
   }
-  /* The ring leaves out the row of steps, whose labels reach beyond the slider. */
-  .slider:focus-visible::after {
-    content: '';
-    position: absolute;
-    inset: 0 -12px auto;
-    height: calc(var(--ring-height) + 4px);
-    border: 2px solid var(--accent);
-    border-radius: var(--radius-m);
+  .thin .ahead::before {
+    top: 19px;
+    height: 6px;
+    background: var(--wire);
   }
-  .tooltip {
-    z-index: 3;
-    margin: 0;
-    padding: 3px var(--space-2);
-    border-radius: var(--radius-m);
-    background: var(--ink);
-    color: var(--on-ink);
-    pointer-events: none;
+  .thin .fork {
+    top: 10px;
+  }
+  .thin .playhead {
+    top: 22px;
+    height: calc(100% - var(--row));
+  }
+  .thin .playhead::before {
+    inset: -11px -10px auto;
+    height: 22px;
+    border-width: 3px;
+    border-radius: 50%;
   }
 </style>

@@ -1,15 +1,9 @@
-import type { FaultBar, FaultSpan, RunFaults } from '#worker/protocol/index';
+import type { FaultBar, FaultSpan } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import { FaultGesture } from '../../run/fault-gesture';
-import { draggedBar, shiftedBar, type Grip } from './layout/fault-bars';
-import type { TimeScale } from './layout/time-axis';
+import { draggedBar, shiftedBar, type Grip, type Scene } from './fault-bars';
+import type { TimelineState } from './timeline-state.svelte';
 import t from '#texts/fault-bars';
-
-/** The bars and their axis. A gesture holds on to those that it began with. */
-export interface Scene extends RunFaults {
-  readonly scale: TimeScale;
-  readonly until: number;
-}
 
 interface Press {
   readonly pointerId: number;
@@ -35,8 +29,7 @@ const KEY_MS: Readonly<Record<string, number>> = {
 
 /** Turns the pointer and the keys on a fault's bar into gestures. */
 export class FaultEditor {
-  /** These two are set from the beginning of a gesture until its result is shown. */
-  held = $state.raw<Scene | null>(null);
+  /** The bar where it is now, from the beginning of a gesture until its result is shown. The axis is held meanwhile. */
   moved = $state.raw<FaultBar | null>(null);
   /** A gesture has ended, and the next cannot begin until its result is shown. */
   isBusy = $state(false);
@@ -48,7 +41,7 @@ export class FaultEditor {
 
   constructor(
     private readonly context: RunContext,
-    private readonly scene: () => Scene,
+    private readonly timeline: TimelineState,
     /** Receives the bar where it now is, or null if it was deleted. */
     private readonly onchanged: (bar: FaultBar | null) => void,
   ) {}
@@ -77,7 +70,7 @@ export class FaultEditor {
   };
 
   click(bar: FaultBar): void {
-    if (!this.wasDragged && this.held === null) this.inForm = bar;
+    if (!this.wasDragged && this.moved === null) this.inForm = bar;
     this.wasDragged = false;
   }
 
@@ -117,19 +110,21 @@ export class FaultEditor {
     this.confirm();
   };
 
-  /** Completing a wait would take a zoomed axis away from under the pointer. */
+  /** Completing a wait would move the playhead, and perhaps the view under the pointer. */
   private stopPlayback(): void {
     const { player } = this.context;
     if (player.waitedMs === null) player.stop();
   }
 
   private begin(bar: FaultBar): Scene {
-    if (this.held !== null) return this.held;
-    this.held = this.scene();
-    this.moved = bar;
-    this.stopPlayback();
-    this.gesture = { bar, run: new FaultGesture(this.context.session, bar, this.cancel) };
-    return this.held;
+    const { timeline, context } = this;
+    if (this.moved === null) {
+      this.moved = bar;
+      this.stopPlayback();
+      timeline.hold(true);
+      this.gesture = { bar, run: new FaultGesture(context.session, bar, this.cancel) };
+    }
+    return { view: timeline.view, times: timeline.shown.run.faults?.times ?? [] };
   }
 
   private show(bar: FaultBar): void {
@@ -144,7 +139,8 @@ export class FaultEditor {
     if (gesture === null) return;
     this.isBusy = true;
     const hasChanged = await gesture.run.commit(span);
-    this.held = this.moved = null;
+    this.moved = null;
+    this.timeline.hold(false);
     this.isBusy = false;
     if (!hasChanged) return;
     if (span === null) this.context.notify(t().deleted(gesture.bar.label));

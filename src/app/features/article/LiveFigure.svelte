@@ -19,7 +19,7 @@
   const scrubber = $derived(scrubberOf(figure));
   const from = $derived(Number(figure.dataset['from']));
   const to = $derived(run?.steps.find(({ frame }) => frame > from)?.frame ?? from);
-  const slider = $derived(stepSlider({ from, to }, session.overview?.playing?.times));
+  const slider = $derived(stepSlider({ from, to }, session.overview?.playing.times));
 
   function followControls(): void {
     const position = slider.positionAt(scrubber?.valueAsNumber ?? 0);

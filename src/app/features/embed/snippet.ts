@@ -11,7 +11,7 @@ const HEIGHTS = {
   caption: 250,
   question: 80,
   tryIt: 330,
-  timeline: 200,
+  timeline: 60,
   panel: 320,
   footer: 76,
 } as const;

@@ -5,7 +5,6 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { ONE_MINUTE } from '#content/one-minute';
   import { RunTimeline, Stage } from '../../drawing';
-  import { TimelineKey } from '../../drawing/legend';
   import { captionText, withUnitsJoined } from '../../drawing/layout';
   import { createRunContext, getRunContext, setRunContext } from '../../run/context';
   import { performPlayerKey } from '../../run/player-keys';
@@ -82,14 +81,13 @@
     {withUnitsJoined(caption.step === null ? captionText(caption.text).headline : caption.text)}
     {#if run !== null && session.restsAt === 0}<span>{t().oneMinuteHint}</span>{/if}
   </p>
-  <RunTimeline {phone} />
-  {#if !sideways.current}<TimelineKey />{/if}
+  <RunTimeline thin={phone} />
 </div>
 
 <style>
   .player {
     display: grid;
-    grid-template: minmax(0, 1fr) auto auto auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto auto / minmax(0, 1fr);
     background: var(--page);
   }
   .stage {

@@ -3,7 +3,6 @@
   import WhyTab from '../../features/why/WhyTab.svelte';
   import shellTexts from '#texts/shell';
   import { untrack } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
   import { stageColumns, phoneStageHeight } from '../../drawing/layout';
   import MainDiagram from '../MainDiagram.svelte';
   import { startSimulator } from '../../run/worker-client';
@@ -15,7 +14,7 @@
   import EmbedFooter from './EmbedFooter.svelte';
   import EmbedSentence from './EmbedSentence.svelte';
   import EmbedSteps from './EmbedSteps.svelte';
-  import EmbedTimeline from './EmbedTimeline.svelte';
+  import { RunTimeline } from '../../drawing';
   import { hostOf } from '../../features/embed/host';
   import { clickerPressOf, performEmbedKeyAction } from './keys';
   import { neededHeight } from './needed-height';
@@ -35,7 +34,6 @@
   const { given }: { given: EmbedUrl } = $props();
 
   const reduced = matchMedia('(prefers-reduced-motion: reduce)');
-  const coarse = new MediaQuery('pointer: coarse');
   // The parameters of an embed never change.
   const embedding = untrack(() => {
     const reducedMotion = (): boolean => reduced.matches;
@@ -53,10 +51,9 @@
   if (untrack(() => isProjected)) projector.load();
   void embedding.start();
 
-  /** The least widths, in px, for a panel beside the stage and for the desktop forms of stage and timeline. */
+  /** The least widths, in px, for a panel beside the stage and for the desktop form of the stage. */
   const PANEL_BESIDE = 1024;
   const DESKTOP_STAGE = 688;
-  const DESKTOP_TIMELINE = 700;
   const SPACE_TIME = 476;
   /** Below this width the stage stacks its cards above and under the brokers, which takes more height. */
   const WIDE_STAGE = 860;
@@ -275,13 +272,10 @@
         <EmbedSteps {embedding} {run} />
       </div>
     {/if}
-    {#if embedding.has('timeline') && session.overview !== null && width > 0}
-      <EmbedTimeline
-        {run}
-        overview={session.overview}
-        {width}
-        phone={width < DESKTOP_TIMELINE || (coarse.current && width < PANEL_BESIDE)}
-      />
+    {#if embedding.has('timeline')}
+      <section class="timeline" aria-label={shellTexts().timeline}>
+        <RunTimeline thin range={scene.range} />
+      </section>
     {/if}
     {#if embedding.has('panel') && moment !== null}
       <!-- A pane that scrolls must be reachable by keyboard. -->
@@ -365,6 +359,10 @@
     min-width: 0;
     contain: strict;
   }
+  .timeline {
+    border-top: 1px solid var(--line);
+    background: var(--page);
+  }
   .panel {
     padding: var(--space-3) var(--space-4) var(--space-4);
     border-top: 1px solid var(--line);
@@ -403,7 +401,7 @@
   .beside .caption {
     grid-area: sentence;
   }
-  .beside :global(.embedded-timeline) {
+  .beside .timeline {
     grid-area: timeline;
     min-width: 0;
   }

@@ -18,7 +18,7 @@
   const stops = $derived(framesOfStops(embedding.scene.stops));
   const from = $derived(nearestFrame(stops, session.index, -1) ?? embedding.scene.range.first);
   const to = $derived(nearestFrame(stops, from, 1) ?? session.lastFrame);
-  const times = $derived(session.overview?.playing?.times);
+  const times = $derived(session.overview?.playing.times);
   const slider = $derived(stepSlider({ from, to }, times));
 </script>
 

@@ -95,9 +95,7 @@
     {/if}
   </div>
   <p class="caption">{caption.text}</p>
-  {#if run !== null && overview !== null && width > 0}
-    <RunTimeline {run} {overview} {phone} />
-  {/if}
+  <RunTimeline thin={phone || sideways.current} />
 </section>
 {@render children?.(elapsedMs, show)}
 

@@ -20,7 +20,7 @@
   import type { Incident } from './incident.svelte';
   import IncidentActions from './IncidentActions.svelte';
   import IncidentStage from './IncidentStage.svelte';
-  import IncidentTimeline from './IncidentTimeline.svelte';
+  import IncidentTimeline from './timeline/IncidentTimeline.svelte';
   import t from '#texts/incident-page';
   import PartitionSummary from './PartitionSummary.svelte';
   import { PlayableEvents } from './playable-events.svelte';

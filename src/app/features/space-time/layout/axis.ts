@@ -1,5 +1,4 @@
 import type { FrameIndex } from '#core/ids';
-import { LONG_WAIT_MS } from '#engine/overview';
 import type { SpaceTime } from '#engine/space-time';
 import type { Point } from '../../../ui/layout/geometry';
 import { linePath } from '../../../drawing/parts';
@@ -8,6 +7,9 @@ import { alongOf, pointOf, type SpaceTimeLayout } from './layout';
 import { labelBox, type LabelPlacer, type Label } from './labels';
 
 /** The axis of time: a tick a frame, times, and double strokes where steps hide a long wait. */
+/** A wait without frames that is longer than this, in cluster time, is pointed out. No ordinary exchange of messages takes so long. */
+const LONG_WAIT_MS = 800;
+
 export interface AxisMark {
   readonly line: string;
   readonly ticks: string;

@@ -8,7 +8,7 @@ import { at, leads, updated } from '../../testing/short-states';
 import { sampled } from '#testing/sweep';
 import { overlapArea, textBox } from '#app/drawing/stage/layout/labels';
 import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './scene';
-import { tracksOf } from './tracks';
+import { tracksOf } from '../timeline/tracks';
 
 function draw(input: Parameters<typeof readEvidence>[0], phone = false) {
   const evidence = readEvidence(input);

@@ -1,0 +1,138 @@
+<script lang="ts">
+  import { durationText } from '../../ui/layout/duration';
+  import { textWidth } from '../../ui/layout/text';
+  import { STEP_LOOKS } from '../step-look';
+  import type { Piece } from './axis';
+  import { chapterWord } from './chapter-word';
+  import { isTold } from './secrets';
+  import t from '#texts/timeline';
+
+  /** The blocks and gaps of an axis. The slider above them takes the pointer. */
+  interface Props {
+    readonly pieces: readonly Piece[];
+    /** The last frame of the chapter that the playhead is in. */
+    readonly current: number;
+    /** The chapters that end after this frame are blank. */
+    readonly shownTo: number;
+    /** The last frame that is no secret. */
+    readonly told: number;
+    readonly thin: boolean;
+  }
+  const { pieces, current, shownTo, told, thin }: Props = $props();
+
+  const FONT = { size: 13, bold: true, snug: true };
+  /** The px of a chapter that its name cannot use. */
+  const PADDING = 35;
+
+  function lookOf(piece: Piece) {
+    const { step, left, right } = piece;
+    const fitting = (...names: string[]) =>
+      names.find((name) => textWidth(name, FONT) + PADDING <= right - left);
+    if (!isTold(piece, told))
+      return {
+        ...STEP_LOOKS.unknown,
+        tone: 'plain',
+        name: t().hiddenFuture,
+        label: fitting(t().chapterQuestion),
+      };
+    const mark = step?.mark ?? 'open';
+    const word = chapterWord(mark);
+    return {
+      ...STEP_LOOKS[mark],
+      name: step?.name ?? t().tailName,
+      label: fitting(step?.name ?? word, word),
+    };
+  }
+</script>
+
+<ol class="bare" class:thin aria-label={t().chaptersName}>
+  {#each pieces as piece, at (piece.from)}
+    {@const { kind, left, right } = piece}
+    {@const end = piece.step?.frame ?? piece.to}
+    {#if end > shownTo}
+      {@const before = pieces[at - 1]}
+      {@const start = before?.kind === 'gap' ? before.left : left}
+      <!-- A blank chapter covers its gap, because a wait is news too. -->
+      {#if kind !== 'gap'}
+        <li
+          class="block"
+          aria-hidden="true"
+          style:left="{start}px"
+          style:width="{right - start}px"
+        ></li>
+      {/if}
+    {:else if piece.kind === 'gap'}
+      <li class="gap" style:left="{left}px" style:width="{right - left}px">
+        {#if !thin && right - left > PADDING}
+          {isTold(piece, told) ? t().waitLength(durationText(piece.ms)) : '…'}
+        {/if}
+      </li>
+    {:else}
+      {@const { Icon, tone, name, label } = lookOf(piece)}
+      <li
+        class="block reached tone-{tone}"
+        class:unnamed={label === undefined}
+        data-testid="chapter"
+        aria-label={name}
+        aria-current={end === current ? 'step' : undefined}
+        style:left="{left}px"
+        style:width="{right - left}px"
+      >
+        {#if !thin && right - left >= 24}<Icon strokeWidth={2.5} />{label}{/if}
+      </li>
+    {/if}
+  {/each}
+</ol>
+
+<style>
+  ol {
+    position: absolute;
+    inset: 6px 0 auto;
+    height: 36px;
+    font-size: var(--text-xs);
+    white-space: nowrap;
+    contain: strict;
+  }
+  li {
+    position: absolute;
+    display: flex;
+    align-items: center;
+    height: 100%;
+  }
+  .block {
+    gap: var(--space-1);
+    padding-left: 8px;
+    /* The clear border separates the blocks. */
+    border-inline: 1.5px solid transparent;
+    border-radius: 10.5px / 9px;
+    background: var(--tone-bg, var(--button)) padding-box;
+    color: var(--tone);
+    font-weight: 600;
+  }
+  .unnamed {
+    justify-content: center;
+    padding: 0;
+  }
+  [aria-current] {
+    box-shadow: inset 0 0 0 2px var(--tone);
+  }
+  .gap {
+    justify-content: center;
+    color: var(--ink2);
+    font: 12px var(--mono);
+    letter-spacing: -0.04em;
+  }
+  .thin {
+    top: 19px;
+    height: 6px;
+  }
+  .thin .block {
+    padding: 0;
+    border-radius: 4.5px / 3px;
+    background-color: var(--wire);
+    box-shadow: none;
+  }
+  .thin .reached {
+    background-color: var(--tone);
+  }
+</style>

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import type { Highlight } from '#core/subject';
+  import type { Lane } from '#worker/protocol/index';
+  import { textWidth } from '../../ui/layout/text';
+  import { laneLook } from './lane-look';
+  import t from '#texts/timeline';
+
+  /** What each broker was along the axis. The names stand to the left of it. */
+  interface Props {
+    readonly lanes: readonly Lane[];
+    readonly xOf: (frame: number) => number;
+    readonly width: number;
+    /** The last frame that is drawn. */
+    readonly shownTo: number;
+    /** The highlights that the lesson has not introduced. */
+    readonly withheld: readonly Highlight[];
+  }
+  const { lanes, xOf, width, shownTo, withheld }: Props = $props();
+
+  const FONT = { size: 11.5, bold: true, snug: true };
+  const PADDING = 14;
+
+  function barsOf({ periods }: Lane) {
+    return periods.flatMap((period, at) => {
+      const { from } = period;
+      const left = Math.max(0, xOf(from));
+      const right = Math.min(width, xOf(Math.min(periods[at + 1]?.from ?? shownTo, shownTo)));
+      const look = from > shownTo || right < left ? null : laneLook(period, withheld);
+      if (look === null) return [];
+      const label = look.words.find((each) => textWidth(each, FONT) + PADDING <= right - left);
+      return { ...look, from, left, width: right - left, label };
+    });
+  }
+</script>
+
+{#each lanes as lane (lane.broker)}
+  {@const name = lane.broker === null ? t().underReplicatedRow : t().brokerRow(lane.broker)}
+  <div class="lane" class:dense={lanes.length > 3}>
+    <span class="name" aria-hidden="true">{name}</span>
+    {#each barsOf(lane) as { from, left, width, label, words, colour, isBroken } (from)}
+      <div
+        class="period"
+        class:broken={isBroken}
+        role="img"
+        aria-label={t().laneDescription(name, from, words[0])}
+        style:left="{left}px"
+        style:width="{Math.max(4, width)}px"
+        style:--tone="var(--{colour})"
+      >
+        {label}
+      </div>
+    {/each}
+  </div>
+{/each}
+
+<style>
+  .lane {
+    position: relative;
+    height: 15px;
+    margin-bottom: 2px;
+    font-size: 11.5px;
+    line-height: 15px;
+    white-space: nowrap;
+  }
+  .dense {
+    height: 11px;
+    margin-bottom: 1px;
+    font-size: 10.5px;
+    line-height: 11px;
+  }
+  .name {
+    position: absolute;
+    right: calc(100% + var(--space-2));
+    color: var(--ink2);
+    font-weight: 500;
+  }
+  .period {
+    position: absolute;
+    height: 100%;
+    border-inline: 1.5px solid transparent;
+    border-radius: 6px / 5px;
+    background: color-mix(in srgb, var(--tone) 13%, var(--page)) padding-box;
+    color: color-mix(in srgb, var(--tone) 80%, var(--ink));
+    font-weight: 600;
+    text-indent: 8px;
+  }
+  .broken {
+    outline: 1px dashed var(--tone);
+    outline-offset: -1.5px;
+  }
+</style>

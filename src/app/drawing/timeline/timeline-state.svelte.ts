@@ -1,0 +1,115 @@
+import { lastUpTo } from '#engine/last-up-to';
+import type { Overview, RunInfo, StepInfo } from '#worker/protocol/index';
+import type { RunContext } from '../../run/context';
+import { shownSteps } from '../../run/shown-steps';
+import { AXIS_SIZES, axisOf, type Axis, type FrameRange } from './axis';
+import { lastTold } from './secrets';
+import { offsetShowing, viewOf, type View } from './view';
+
+export interface Shown {
+  readonly run: RunInfo;
+  readonly overview: Overview;
+  readonly range: FrameRange;
+  readonly thin: boolean;
+}
+
+/** The room to the right of a run that grows, in shares of the timeline's width. */
+const SPARE_ROOM = 0.5;
+
+/** What the timeline shows of a run. Only `playheadX` changes with every paint, and the rest at most with a frame. */
+export class TimelineState {
+  /** The room for the axis, in px. */
+  width = $state(0);
+  /** While a fault is being moved, the run as it was before. The axis stays that run's, whatever drafts are shown. */
+  held = $state.raw<(Shown & { readonly position: number; readonly index: number }) | null>(null);
+  private isPressed = $state(false);
+  private lastOffset = 0;
+
+  readonly shown: Shown = $derived.by(() => this.held ?? this.given());
+  private readonly index: number = $derived.by(
+    () => this.held?.index ?? this.context.session.index,
+  );
+  readonly steps: readonly StepInfo[] = $derived.by(() =>
+    shownSteps({ run: this.shown.run, partition: this.context.session.partition }),
+  );
+  readonly axis: Axis = $derived.by(() => {
+    const { run, overview, range, thin } = this.shown;
+    return axisOf({
+      steps: this.steps,
+      playing: overview.playing,
+      range: { ...range, last: Math.min(range.last, run.frames - 1) },
+      width: this.width,
+      size: AXIS_SIZES[thin ? 'thin' : 'full'],
+      grows: run.isOwn,
+    });
+  });
+  /** The px through which the view can move. */
+  readonly length: number = $derived.by(() => {
+    const { length } = this.axis;
+    const needsRoom = this.shown.run.isOwn && length > this.width * 0.95;
+    return length + (needsRoom ? SPARE_ROOM * this.width : 0);
+  });
+  /** The px of the axis at the left edge. It follows the playhead, but holds still under a pressed pointer. */
+  readonly offset: number = $derived.by(() => {
+    const { axis, width, length, index, lastOffset: offset } = this;
+    if (!this.isPressed)
+      this.lastOffset = offsetShowing(axis.xOf(index), { offset, width, length });
+    return this.lastOffset;
+  });
+  readonly view: View = $derived(viewOf(this.axis, this.offset, this.width));
+
+  /** The last frame of the chapter that the playhead is in. */
+  readonly current: number = $derived.by(() => {
+    const { steps, index, shown } = this;
+    return (
+      steps[lastUpTo(steps, index - 1, ({ frame }) => frame) + 1]?.frame ?? shown.run.frames - 1
+    );
+  });
+  /** The last frame that the pointer can reach. A challenge can start at an earlier step, and the rest of the lesson may be its solution. */
+  private readonly lastReachable: number = $derived.by(() => {
+    const { isOwn, conclusion } = this.shown.run;
+    return (
+      (this.context.commands.isInChallenge && !isOwn ? conclusion?.startsAt : null) ?? Infinity
+    );
+  });
+  /** The last frame that is no secret. */
+  readonly told: number = $derived.by(() =>
+    Math.min(this.lastReachable, lastTold(this.context.prompts.unrevealed)),
+  );
+  /** The end of the last chapter that is not blank. A lesson shows no chapter ahead of the playhead. */
+  readonly shownTo: number = $derived.by(() => {
+    const { isOwn, tryIt, frames } = this.shown.run;
+    return isOwn || tryIt !== null
+      ? Math.max(this.current, Math.min(this.told, frames - 1))
+      : this.current;
+  });
+
+  constructor(
+    private readonly context: RunContext,
+    private readonly given: () => Shown,
+  ) {}
+
+  get playheadX(): number {
+    const x = this.view.xOf(this.held?.position ?? this.context.session.position);
+    return Math.min(this.width, Math.max(0, x));
+  }
+
+  /** The nearest position that the pointer may go to. */
+  reachable(position: number): number {
+    const { player, session } = this.context;
+    return Math.min(position, player.isLive ? session.index : this.lastReachable);
+  }
+
+  /** Reports that a pointer pressed or released the slider. */
+  readonly press = (isPressed: boolean): void => {
+    this.isPressed = isPressed;
+    this.context.player.drag(isPressed);
+  };
+
+  /** Keeps the axis and the playhead as they are now, or lets them follow the run again. */
+  hold(holds: boolean): void {
+    const { run, overview, range, thin } = this.given();
+    const { position, index } = this.context.session;
+    this.held = holds ? { run, overview, range, thin, position, index } : null;
+  }
+}
