@@ -202,7 +202,7 @@
               steps={withoutAnswers(navigation.steps, navigation.askedFor ?? navigation.at + 1)}
               at={navigation.at}
               askedFor={navigation.askedFor}
-              most={small.current ? 1 : 9}
+              most={small.current ? 5 : 20}
               onjump={presentation.jump}
             />{/snippet}
         </CaptionBand>

@@ -110,12 +110,17 @@ export function withoutAnswers(steps: readonly AgendaStep[], next: number): read
   );
 }
 
+/** How long a step takes, in letters. */
+export function lengthOf({ letters }: Pick<AgendaStep, 'letters'>): number {
+  return LOOK_LETTERS + letters;
+}
+
 /** The start time of each step in ms. Time is allotted by narration length, plus a fixed share for viewing. */
 export function plannedTimes(
   steps: readonly { readonly letters: number }[],
   targetMinutes: number,
 ): readonly number[] {
-  const weights = steps.map(({ letters }) => LOOK_LETTERS + letters);
+  const weights = steps.map(lengthOf);
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   let passed = 0;
   return weights.map((weight) => {

@@ -165,14 +165,7 @@
             {/if}
             {#snippet steps()}
               {#if charted === undefined && !isSpoken && shows === undefined && !room.phone}
-                <!-- The names of later steps could give an answer away. -->
-                <ProgressBar
-                  steps={agenda}
-                  {at}
-                  most={3}
-                  askedFor={null}
-                  onjump={() => undefined}
-                />
+                <ProgressBar steps={agenda} {at} askedFor={null} onjump={() => undefined} />
               {/if}
             {/snippet}
           </CaptionBand>

@@ -280,7 +280,7 @@ test('the audience does not see the name of a step that answers an upcoming ques
   await press('p');
   const steps = await screen.findByRole('list', { name: 'Steps' });
   expect(steps.textContent).toContain('The whole ISR crashes');
-  expect(steps.textContent).not.toContain('The partition is offline');
+  expect(steps.innerHTML).not.toContain('The partition is offline');
   await click(await screen.findByRole('button', { name: 'Answer' }));
   await expect.poll(() => steps.textContent).toContain('The partition is offline');
 });

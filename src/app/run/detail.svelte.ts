@@ -6,7 +6,7 @@ export type DetailLevel = 'basic' | 'internals';
 
 const STORAGE_KEY = 'isrscope.detail';
 
-/** The level of detail on the stage and the timeline. The browser remembers it. */
+/** The level of detail on the stage. The browser remembers it. */
 export class Detail {
   private chosen = $state<DetailLevel>(
     readSaved(STORAGE_KEY) === 'internals' ? 'internals' : 'basic',

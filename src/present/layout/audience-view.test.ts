@@ -9,7 +9,7 @@ import {
   zoomTo,
   TRY_STAGE_SHARE,
 } from './audience-view';
-import { progressBarSpace, progressBarWindow, sizeOfText } from './text-size';
+import { progressBarWindow, sizeOfText } from './text-size';
 
 const projector = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
 
@@ -18,11 +18,6 @@ test.each([1, 3, 6])('%i brokers fit at 1280x720 with type of 20 px', (count) =>
   for (const internals of [[], INTERNALS]) {
     expect(14 * stageLayout({ ...projector, brokers, internals }).scale).toBeCloseTo(20);
   }
-});
-
-test('the progress bar has room for fewer Chinese names than English ones of the same length', () => {
-  expect(progressBarSpace(['abcdefghij'])).toBe(8);
-  expect(progressBarSpace(['副本重新加入同步集合'])).toBe(5);
 });
 
 test.each([false, true])(
@@ -78,7 +73,6 @@ test('long captions use a smaller font, and long presentations show part of the 
   const question = 'The leader still waits. What will its high watermark be?';
   expect(sizeOfText(question, { height: 68 })).toBe(31);
   expect(sizeOfText(question.repeat(5), { height: 68 })).toBe(20);
-  expect(progressBarSpace(['start', 'fence'])).toBe(9);
   expect(progressBarWindow({ total: 20, current: 0, room: 9 })).toEqual({ from: 0, to: 9 });
   expect(progressBarWindow({ total: 20, current: 19, room: 9 })).toEqual({ from: 11, to: 20 });
   expect(progressBarWindow({ total: 4, current: 2, room: 9 })).toEqual({ from: 0, to: 4 });

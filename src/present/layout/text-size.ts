@@ -33,16 +33,6 @@ export function sizeOfChoices(labels: readonly string[]): number {
   return clamp(Math.min(byWord, byText, 28), { min: 20, max: 28 });
 }
 
-/** The progress bar shares its row with the clock. */
-const PROGRESS_BAR_WIDTH = 1110;
-const LABEL_GAP = 22;
-
-/** How many progress bar labels fit side by side, at most nine. */
-export function progressBarSpace(labels: readonly string[]): number {
-  const widest = Math.max(1, ...labels.map((label) => textWidth(label, { size: 20 })));
-  return clamp(Math.floor(PROGRESS_BAR_WIDTH / (widest + LABEL_GAP)), { min: 3, max: 9 });
-}
-
 /** The part of `total` places that is shown around `current`: from (inclusive) to (exclusive). */
 export function progressBarWindow(given: { total: number; current: number; room: number }): {
   readonly from: number;

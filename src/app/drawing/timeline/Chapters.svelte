@@ -20,9 +20,9 @@
   }
   const { pieces, current, shownTo, told, thin }: Props = $props();
 
-  const FONT = { size: 13, bold: true, snug: true };
+  const FONT = { size: 12.5, bold: true, snug: true };
   /** The px of a chapter that its name cannot use. */
-  const PADDING = 35;
+  const PADDING = 30;
 
   function lookOf(piece: Piece) {
     const { step, left, right } = piece;
@@ -89,7 +89,7 @@
     position: absolute;
     inset: 6px 0 auto;
     height: 36px;
-    font-size: var(--text-xs);
+    font-size: 12.5px;
     white-space: nowrap;
     contain: strict;
   }
@@ -100,8 +100,8 @@
     height: 100%;
   }
   .block {
-    gap: var(--space-1);
-    padding-left: 8px;
+    gap: 3px;
+    padding-left: 7px;
     /* The clear border separates the blocks. */
     border-inline: 1.5px solid transparent;
     border-radius: 10.5px / 9px;

@@ -195,6 +195,11 @@
     margin-inline: auto;
     text-align: center;
   }
+  /* Live play covers the bar's future, and with it a label in the middle. */
+  .open + .inside {
+    margin-left: 20px;
+    text-align: left;
+  }
   .before {
     right: calc(100% + 4px);
   }

@@ -46,6 +46,7 @@
         style:left="{left}px"
         style:width="{Math.max(4, width)}px"
         style:--tone="var(--{colour})"
+        style:--tone-bg="var(--{colour}-bg)"
       >
         {label}
       </div>
@@ -79,7 +80,7 @@
     height: 100%;
     border-inline: 1.5px solid transparent;
     border-radius: 6px / 5px;
-    background: color-mix(in srgb, var(--tone) 13%, var(--page)) padding-box;
+    background: var(--tone-bg, color-mix(in srgb, var(--tone) 13%, var(--page))) padding-box;
     color: color-mix(in srgb, var(--tone) 80%, var(--ink));
     font-weight: 600;
     text-indent: 8px;

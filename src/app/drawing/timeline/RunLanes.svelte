@@ -7,7 +7,7 @@
   import Lanes from './Lanes.svelte';
   import type { TimelineState } from './timeline-state.svelte';
 
-  /** The brokers' lanes and the fault bars. Their room has a fixed height, and scrolls if many faults overlap. */
+  /** The brokers' lanes and the fault bars. Their room has a limited height, and scrolls if many faults overlap. */
   interface Props {
     readonly timeline: TimelineState;
     readonly editsFaults: boolean;
@@ -57,8 +57,8 @@
   /* It reaches to the left for the lanes' names, and to the right for a scroll bar. */
   .room {
     --names: 128px;
-    position: absolute;
-    inset: var(--row) -16px 0 calc(-1 * var(--names));
+    max-height: var(--lanes);
+    margin-inline: calc(-1 * var(--names)) -16px;
     padding-left: var(--names);
     overflow: hidden auto;
     scrollbar-width: thin;

@@ -62,12 +62,7 @@
 
 <svelte:window onkeydown={() => (mouseX = null)} />
 
-<div
-  class="tracks"
-  class:thin
-  class:unfolded={hasLanes}
-  {@attach observeSize((size) => (timeline.width = size.width))}
->
+<div class="tracks" class:thin {@attach observeSize((size) => (timeline.width = size.width))}>
   <Chapters
     pieces={view.pieces}
     current={timeline.current}
@@ -75,23 +70,6 @@
     {told}
     {thin}
   />
-  {#if hasLanes}
-    {@const RunLanes = lanesChunk.load().module?.default}
-    {#if RunLanes !== undefined}<RunLanes {timeline} {editsFaults} {scrubbing} />{/if}
-  {/if}
-  {#if run.isOwn}
-    <!-- It covers the room for what is yet to happen, including the frames that live play has computed ahead. -->
-    <div class="clip">
-      <div
-        class="ahead"
-        style:transform="translateX({player.isLive ? playheadX : view.xOf(Infinity)}px)"
-      ></div>
-    </div>
-  {/if}
-  {#if forkX >= 0 && forkX <= width}
-    <div class="fork" role="img" aria-label={t().branchPoint} style:left="{forkX}px"></div>
-  {/if}
-  <div class="playhead" data-playhead style:transform="translateX({playheadX}px)"></div>
   <div
     class="slider"
     role="slider"
@@ -103,6 +81,22 @@
     aria-valuetext={sliderText(context, timeline.steps, told)}
     {@attach scrubbing}
   ></div>
+  {#if hasLanes}
+    {@const RunLanes = lanesChunk.load().module?.default}
+    {#if RunLanes !== undefined}<RunLanes {timeline} {editsFaults} {scrubbing} />{/if}
+  {/if}
+  {#if run.isOwn}
+    {@const endX = player.isLive ? playheadX : view.xOf(Infinity)}
+    <!-- These cover the room for what is yet to happen, including the frames that live play has computed ahead. -->
+    <div class="ahead"><div style:transform="translateX({endX}px)"></div></div>
+    {#if hasLanes && player.isLive}
+      <div class="ahead below"><div style:transform="translateX({endX}px)"></div></div>
+    {/if}
+  {/if}
+  {#if forkX >= 0 && forkX <= width}
+    <div class="fork" role="img" aria-label={t().branchPoint} style:left="{forkX}px"></div>
+  {/if}
+  <div class="playhead" data-playhead style:transform="translateX({playheadX}px)"></div>
   {#if axis.length > width + 1 && !thin}
     <!-- The keys move through the whole run, so this bar is only for the pointer. -->
     <div
@@ -133,16 +127,11 @@
     position: relative;
     flex: 1;
     min-width: 0;
-    height: var(--row);
+    padding-top: var(--row);
     margin-inline: var(--space-1);
     forced-color-adjust: none;
   }
-  .unfolded {
-    height: calc(var(--row) + var(--lanes));
-  }
-  .clip,
   .ahead,
-  .ahead::before,
   .fork,
   .playhead,
   .playhead::before,
@@ -152,26 +141,33 @@
   .whole div {
     position: absolute;
   }
-  .clip {
-    inset: 0;
+  .ahead {
+    inset: 6px 0 auto;
+    height: 36px;
+    border-radius: 0 9px 9px 0;
     contain: strict;
     pointer-events: none;
   }
-  .ahead {
-    inset: 0;
-    background: var(--page);
+  .ahead div {
+    height: 100%;
+    border-left: 1.5px solid var(--page);
+    border-radius: 10.5px / 9px;
+    background: var(--button);
     will-change: transform;
   }
-  .ahead::before {
-    content: '';
-    inset: 6px 0 auto 1.5px;
-    height: 36px;
-    border-radius: 9px;
-    background: var(--button);
+  .below {
+    inset: var(--row) 0 0;
+    height: auto;
+    border-radius: 0;
+  }
+  .below div {
+    border-radius: 0;
+    background: var(--page);
   }
   .fork {
     top: -1px;
     translate: -50%;
+    pointer-events: none;
     border: 5px solid transparent;
     border-top: 6px solid var(--ink2);
   }
@@ -224,10 +220,10 @@
   .thin {
     margin-inline: 10px var(--space-1);
   }
-  .thin .ahead::before {
+  .thin .ahead:not(.below) {
+    --button: var(--wire);
     top: 19px;
     height: 6px;
-    background: var(--wire);
   }
   .thin .fork {
     top: 10px;
