@@ -2,7 +2,6 @@ import type { FrameIndex } from './ids';
 
 /** The outcomes that the sandbox invites its user to bring about, in the order in which it suggests them. */
 export const SANDBOX_GOALS = [
-  'commit',
   'stall',
   'shrink',
   'expand',

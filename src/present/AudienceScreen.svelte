@@ -32,7 +32,6 @@
   import { frameHash } from '#app/ui/routes/route';
   import { getRunContext } from '#app/run/context';
   import { getUiContext } from '#app/ui/context';
-  import common from '#texts/common';
 
   /** The audience view: the stage above its caption and the progress bar, or a slide. */
   const { mode, onescape }: WindowProps = $props();
@@ -77,7 +76,7 @@
     // The audience must not take a run that was made from logs for what happened.
     const origin = reproducedRuns.get(session.run?.runId)?.label();
     if (notes !== null || caption.step === null) return origin ?? null;
-    return caption.isAhead ? common().endOfStepLabel : (origin ?? '');
+    return origin ?? '';
   });
 
   /** Letters keep a least size, and the parts share the window by what they need. */

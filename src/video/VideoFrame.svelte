@@ -70,7 +70,7 @@
   );
   const isSpoken = $derived(words.kind === 'text' && words.isSpoken === true);
   const letter = $derived('letter' in words ? words.letter : null);
-  const lead = $derived(captionHeadingOf(words, shown.position, run?.questions ?? []));
+  const lead = $derived(captionHeadingOf(words, run?.questions ?? []));
 </script>
 
 {#if words.kind === 'card' && words.shows === undefined}

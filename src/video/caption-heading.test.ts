@@ -7,14 +7,8 @@ function leadsAt(at: number) {
   const shots = shotsOf(SCRIPT, 1).filter(
     ({ frame, words }) => frame === Math.ceil(at) && words.kind === 'text',
   );
-  return [...new Set(shots.map(({ words }) => captionHeadingOf(words, at, SCRIPT.questions)))];
+  return [...new Set(shots.map(({ words }) => captionHeadingOf(words, SCRIPT.questions)))];
 }
-
-test('narration is marked as ahead until the video reaches its step', () => {
-  expect(leadsAt(1)).toEqual(['By the end of this step:']);
-  expect(leadsAt(1.9)).toEqual(['By the end of this step:']);
-  expect(leadsAt(2)).toEqual(['']);
-});
 
 test('an answer names its choice while the stage moves to it', () => {
   expect(leadsAt(3.5)).toEqual(['Answer: yes & at once']);

@@ -1,12 +1,10 @@
-import t from '#texts/common';
 import type { QuestionInfo } from '#worker/protocol/index';
 import type { Caption } from './layout/script';
 import { answerLine } from '#present/stops';
 
-/** The heading above a video caption: the answer, a note that the caption is ahead of the stage, or nothing. */
+/** The heading above a video caption: the answer to a question, or nothing. */
 export function captionHeadingOf(
   words: Caption,
-  position: number,
   questions: readonly QuestionInfo[],
 ): string | null {
   if (words.kind === 'press') return words.lead;
@@ -18,5 +16,5 @@ export function captionHeadingOf(
       ? answered.ask
       : answerLine(answered);
   }
-  return position < words.at && words.waitsForEvent !== true ? t().endOfStepLabel : '';
+  return '';
 }

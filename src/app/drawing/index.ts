@@ -1,6 +1,5 @@
 // The components that features draw with. Pure code cannot import Svelte, and uses layout.ts and parts.ts.
-export { default as Caption } from './caption/Caption.svelte';
-export type { CaptionButton } from './caption/caption-button';
+export { ENTRY_LOOKS, STEP_LOOKS, type StepLook } from './step-look';
 export { default as PlainStage } from './stage/PlainStage.svelte';
 export { default as Stage } from './stage/Stage.svelte';
 export { default as StageDrawing } from './stage/StageDrawing.svelte';

@@ -9,12 +9,15 @@ import Crown from '@lucide/svelte/icons/crown';
 import Eye from '@lucide/svelte/icons/eye';
 import Flag from '@lucide/svelte/icons/flag';
 import HardDrive from '@lucide/svelte/icons/hard-drive';
+import Lightbulb from '@lucide/svelte/icons/lightbulb';
 import Pause from '@lucide/svelte/icons/pause';
 import Play from '@lucide/svelte/icons/play';
 import Power from '@lucide/svelte/icons/power';
 import Scissors from '@lucide/svelte/icons/scissors';
+import Search from '@lucide/svelte/icons/search';
 import Send from '@lucide/svelte/icons/send';
 import SlidersHorizontal from '@lucide/svelte/icons/sliders-horizontal';
+import Target from '@lucide/svelte/icons/target';
 import Trash2 from '@lucide/svelte/icons/trash-2';
 import Wrench from '@lucide/svelte/icons/wrench';
 import X from '@lucide/svelte/icons/x';
@@ -74,3 +77,12 @@ export const STEP_LOOKS: Readonly<Record<Mark, StepLook>> = {
   routine: { Icon: Clock, tone: 'plain' },
   open: { Icon: Play, tone: 'plain' },
 };
+
+/** The entries of a story that are no steps. */
+export const ENTRY_LOOKS = {
+  question: { Icon: CircleQuestionMark, tone: 'plain' },
+  tryIt: { Icon: SlidersHorizontal, tone: 'plain' },
+  takeaway: { Icon: Lightbulb, tone: 'ok' },
+  challenge: { Icon: Target, tone: 'plain' },
+  debrief: { Icon: Search, tone: 'bad' },
+} as const satisfies Record<string, StepLook>;

@@ -13,11 +13,15 @@ const LEAST_HOLD_MS = 700;
 /** The reading time for each letter of a caption: `shown` in total, and at most `held` while playback waits for the reader. */
 const LETTER_MS = { shown: 60, held: 28 };
 
+/** How long it takes to read a caption. */
+export function readingMs(caption: string): number {
+  return Math.max(LEAST_HOLD_MS, LETTER_MS.shown * charactersOf(caption));
+}
+
 /** How long playback stays at a step whose caption has been on screen for `shownMs`. */
 export function readingHoldMs(caption: string, shownMs: number): number {
-  const letters = charactersOf(caption);
-  const max = LEAST_HOLD_MS + LETTER_MS.held * letters;
-  return Math.min(max, Math.max(LEAST_HOLD_MS, LETTER_MS.shown * letters - shownMs));
+  const max = LEAST_HOLD_MS + LETTER_MS.held * charactersOf(caption);
+  return Math.min(max, Math.max(LEAST_HOLD_MS, readingMs(caption) - shownMs));
 }
 
 /** Resolves with the time of the next paint. A hidden tab does not paint. */

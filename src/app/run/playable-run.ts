@@ -1,6 +1,6 @@
 import { playingMs, type Hurry } from '#engine/playback/transition';
 import type { FrameData } from '#worker/protocol/index';
-import { CAPTION_MS, readingHoldMs } from './pacing';
+import { CAPTION_MS, readingHoldMs, readingMs } from './pacing';
 import type { Playable } from './playable';
 import type { Session } from './session.svelte';
 import { shownSteps } from './shown-steps';
@@ -57,9 +57,9 @@ export class PlayableRun implements Playable {
     if (this.questions.includes(frame)) return Infinity;
     const step = this.session.run?.steps.find((step) => step.frame === frame);
     if (step === undefined || step.text === null) return 0;
-    // A caption that appears only with its event gets its full reading time here, unless the previous caption stayed up until then.
-    const isUnread = step.eventAt !== undefined && step.keepsPrevious !== true;
-    return readingHoldMs(step.text, isUnread ? 0 : playedMs);
+    // Without a deciding event, a caption appears only at the end of its step.
+    if (step.eventAt === undefined) return readingMs(step.text);
+    return readingHoldMs(step.text, step.keepsPrevious === true ? playedMs : 0);
   }
 
   groupOf(frame: number): FrameData['group'] {

@@ -22,18 +22,18 @@ export class Prompts {
   /** The command number of the question that was just answered, until the playhead leaves its answer. */
   private answered = $state<number | null>(null);
 
-  /** The guess whose verdict is shown. */
+  /** The guess whose verdict is shown, which it is whenever the playhead rests at its answer. */
   readonly judged: Guess | null = $derived.by(() => {
     const { played } = this.predictions;
-    const isFresh = this.hasQuestions && played?.question.commandNumber === this.answered;
-    return isFresh && this.session.restsAt === played.question.answeredAt ? played : null;
+    const isAtAnswer = this.session.restsAt === played?.question.answeredAt;
+    return this.hasQuestions && isAtAnswer && this.current === null ? played : null;
   });
 
   readonly current: Prompt | null = $derived.by(() => {
     const { question, played } = this.predictions;
     if (!this.hasQuestions) return null;
     if (played?.question.commandNumber === this.answered)
-      return this.judged === null ? 'guess' : null;
+      return this.session.restsAt === played.question.answeredAt ? null : 'guess';
     return question !== null && (this.posed === question.commandNumber || !this.isNarrated)
       ? 'question'
       : null;
@@ -87,6 +87,13 @@ export class Prompts {
     return true;
   };
 
+  /** Goes to a question, and shows it. */
+  askAgain({ commandNumber, askedAt }: QuestionInfo): void {
+    this.answered = null;
+    this.posed = commandNumber;
+    this.player().seek(askedAt);
+  }
+
   /** Shows the next or previous text of the current frame. Returns false if there is none, so that the playhead has to move. */
   turn(direction: -1 | 1): boolean {
     // A key can be pressed again before the frame of the last press has arrived.
@@ -106,10 +113,5 @@ export class Prompts {
     else if (this.judged !== null) this.askAgain(this.judged.question);
     else return false;
     return true;
-  }
-
-  private askAgain({ commandNumber, askedAt }: QuestionInfo): void {
-    this.posed = commandNumber;
-    this.player().seek(askedAt);
   }
 }

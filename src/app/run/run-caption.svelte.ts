@@ -18,9 +18,9 @@ interface Words {
 }
 
 /**
- * Chooses the caption under the stage.
+ * Chooses the caption of what the stage shows.
  *
- * - A lesson that plays, or is dragged through, announces the step that it is heading for. A user's caption waits for its event.
+ * - A lesson that plays, or is dragged through, names the step that it is heading for. Its caption waits for its event.
  * - Any other run shows a summary: a step of its story, or the cluster's state. In motion, that changes at a reader's pace.
  * - Stepping names an event before its movement, and a jump once it is in the picture. A step's narration replaces its last event.
  * - A selected message is the subject of the picture, and so of the caption.
@@ -83,10 +83,15 @@ export class RunCaption {
   );
   readonly text: string = $derived.by(() => {
     const { text, step } = this.words;
-    return step === null ? text : (this.lesson.discovery.caption ?? text);
+    if (step === null) return text;
+    return this.isAhead ? step.name : (this.lesson.discovery.caption ?? text);
   });
   /** The step whose narration is shown, or null. */
   readonly step: StepInfo | null = $derived(this.words.step);
+  /** If the caption tells a step of the run's story or an event, the frame of that event; otherwise null. */
+  readonly tells: number | null = $derived(this.words.tells ?? null);
+  /** The last frame whose event is in the picture. */
+  readonly frame: number = $derived(this.pictured?.index ?? 0);
   /** Whether the caption describes the state of the cluster, which could give away the answer to a question. */
   readonly isState: boolean = $derived.by(
     () => this.step === null && this.session.moment?.frame.summary?.frame === null,
@@ -97,7 +102,7 @@ export class RunCaption {
     if (frame === undefined) return null;
     return ((this.player().hasSteppedTo(frame.index) ? null : frame.summary) ?? frame).answer;
   });
-  /** Whether playback is on the way to the step that is narrated, so that the words are ahead of the picture. */
+  /** Whether playback is on the way to the step that is narrated, so that the caption is only that step's name. */
   readonly isAhead: boolean = $derived(
     (this.step?.eventAt ?? this.step?.frame ?? 0) > (this.pictured?.index ?? 0),
   );

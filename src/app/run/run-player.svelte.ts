@@ -2,7 +2,7 @@ import type { Ms } from '#core/ids';
 import type { LiveMoment } from '#worker/protocol/index';
 import { LivePlayback, NEAR_MS, type Discoveries } from './live-playback';
 import { answeringProgress, motionOf } from './motion';
-import { JUST_STARTED, nextPaint, STILL_MS, wait, readingHoldMs } from './pacing';
+import { JUST_STARTED, nextPaint, STILL_MS, wait, readingMs } from './pacing';
 import { PlayableRun } from './playable-run';
 import { Player, type PlayerOptions } from './player.svelte';
 import type { Prompts } from './prompts.svelte';
@@ -218,7 +218,7 @@ export class RunPlayer extends Player {
   private async holdForReading(): Promise<void> {
     const { run, restsAt } = this.session;
     const text = run?.steps.find(({ frame }) => frame === restsAt)?.text ?? null;
-    if (text !== null) await this.hold(readingHoldMs(text, 0));
+    if (text !== null) await this.hold(readingMs(text));
   }
 
   private endLivePlayback({ keepsPicture }: { keepsPicture: boolean }): void {

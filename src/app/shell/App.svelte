@@ -29,8 +29,8 @@
   } from './chunks';
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
-  import MainLayout from './MainLayout.svelte';
   import ProgressHost from './ProgressHost.svelte';
+  import RunFrame from './RunFrame.svelte';
   import { removeStillHome } from './still-home';
   import ToastMessage from './ToastMessage.svelte';
   import TopBar from './TopBar.svelte';
@@ -83,13 +83,8 @@
   );
   /** A clicker's start button sends Esc and F5 in turn, so F5 undoes an Esc that has ended the presentation. */
   let resumesOnF5 = false;
-  const showsMainLayout = $derived(router.content === null && !presentation.active);
-  const hasGoals = $derived(
-    session.run?.isOwn === true &&
-      session.run.scenarioId === null &&
-      session.run.exerciseId === null,
-  );
-  const isMainLayoutLoaded = $derived(
+  const showsFrame = $derived(router.content === null && !presentation.active);
+  const isFrameLoaded = $derived(
     prefetched.every(({ settled }) => settled) &&
       (app.run.diagram.current !== 'space-time' || spaceTimeDiagram.settled),
   );
@@ -103,7 +98,7 @@
         ? session.moment !== null
         : chunkOfPage(router.content.page).settled) &&
       addressBar.upToDate &&
-      (isMainLayoutLoaded || !showsMainLayout),
+      (isFrameLoaded || !showsFrame),
   );
 
   $effect(() => {
@@ -117,8 +112,7 @@
   // The service worker downloads every file, which must not delay the first frame.
   let updatesStarted = !import.meta.env.PROD || thisFile !== undefined;
   $effect(() => {
-    if (updatesStarted || (showsMainLayout && !isMainLayoutLoaded && session.failure === null))
-      return;
+    if (updatesStarted || (showsFrame && !isFrameLoaded && session.failure === null)) return;
     updatesStarted = true;
     void started.finally(() => updates.start());
   });
@@ -208,7 +202,7 @@
       void presentation.resume();
     }
     const action = actionOf(press);
-    // The main layout's keys would move a presentation's run past its questions.
+    // The frame's keys would move a presentation's run past its questions.
     if (action === null || isViewLoading) return;
     // A content page leaves most keys to the browser.
     if (router.content !== null && action.do !== 'keys' && action.do !== 'escape') return;
@@ -233,7 +227,7 @@
     />{/if}
   {#if router.content !== null}
     {@const route = router.content}
-    <TopBar {router} {presentation} {progress} {inspector} ontour={tour.start} />
+    <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} showsRun={false} />
     <ChunkOutlet chunk={chunkOfPage(route.page)}>
       {#snippet children({ default: Page })}
@@ -247,15 +241,15 @@
       {/snippet}
     </ChunkOutlet>
   {:else}
-    <TopBar {router} {presentation} {progress} {inspector} {hasGoals} ontour={tour.start} />
+    <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} showsRun />
     {#each pageTools() as { Banner }, index (index)}<Banner {exercise} />{/each}
-    <MainLayout {inspector} {tour} {exercise} {progress} {hasGoals} />
+    <RunFrame {inspector} {tour} {exercise} {progress} />
   {/if}
   {#if dialogs.current !== null}
     <ChunkOutlet chunk={dialogHost}>
       {#snippet children({ default: DialogHost })}
-        <DialogHost {exercise} ontour={showsMainLayout ? tour.start : null} />
+        <DialogHost {exercise} ontour={showsFrame ? tour.start : null} />
       {/snippet}
     </ChunkOutlet>
   {/if}

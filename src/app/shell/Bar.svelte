@@ -121,7 +121,7 @@
   button {
     display: none;
   }
-  @media (width < 1024px) {
+  @media (width < 1024px), (height < 560px) {
     .folds {
       padding-inline: var(--space-1);
     }

@@ -3,6 +3,7 @@
   import common from '#texts/common';
   import type { Command } from '#core/command';
   import CompareDialog from '../features/compare/CompareDialog.svelte';
+  import ConfigDialog from '../features/configuration/ConfigDialog.svelte';
   import CommandDialog from '../features/sandbox/CommandDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
   import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
@@ -21,7 +22,7 @@
 
   interface Props {
     readonly exercise: ActiveExercise;
-    /** Starts the tour. Null when the main layout, which the tour describes, is not shown. */
+    /** Starts the tour. Null when the run's frame, which the tour describes, is not shown. */
     readonly ontour: (() => void) | null;
   }
   const { exercise: activeExercise, ontour }: Props = $props();
@@ -93,6 +94,8 @@
   <Dialog title={learn().myRuns} onclose={dialogs.close}><RunList isAlone /></Dialog>
 {:else if dialog?.kind === 'compare' && session.run !== null}
   <CompareDialog run={session.run} onclose={dialogs.close} />
+{:else if dialog?.kind === 'configuration' && session.run !== null}
+  <ConfigDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'embed' && session.run !== null}
   <EmbedDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'command' && session.run !== null && session.moment !== null}

@@ -17,13 +17,11 @@
     readonly width: number;
     readonly height: number;
     readonly phone: boolean;
-    readonly scale?: number | undefined;
     readonly isOverview?: boolean;
     /** Whether the stage has its controls, and whether they are for a finger in any case. */
     readonly controls?: 'none' | 'usual' | 'large';
     /** The one control that a lesson asks for. */
     readonly invitation?: Invitation | undefined;
-    readonly onshown: (shown: { readonly from: number; readonly to: number } | null) => void;
   }
   const {
     run,
@@ -31,11 +29,9 @@
     width,
     height,
     phone,
-    scale,
     isOverview = false,
     controls: size = 'none',
     invitation,
-    onshown,
   }: Props = $props();
   const context = getRunContext();
   const { session, selector, diagram, detail, player, predictions, prompts } = context;
@@ -58,7 +54,7 @@
 {#if diagram.current === 'space-time'}
   <ChunkOutlet chunk={spaceTimeDiagram}>
     {#snippet children({ default: SpaceTimeDiagram })}
-      <SpaceTimeDiagram {run} {width} {height} {phone} {onshown} />
+      <SpaceTimeDiagram {run} {width} {height} {phone} />
     {/snippet}
   </ChunkOutlet>
 {:else}
@@ -67,7 +63,6 @@
     {width}
     {height}
     {phone}
-    {scale}
     {isOverview}
     {controls}
     internals={detail.internals}

@@ -1,14 +1,13 @@
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import type { Snippet } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
   import { editActionName, startEditing } from '../features/editor/start-editing';
   import { currentSectionLink } from '../features/share/article-link';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import { contentTitle } from '../ui/routes/content-pages';
   import common from '#texts/common';
-  import { switchLanguage } from './actions';
+  import { openExport, switchLanguage } from './actions';
   import t from '#texts/shell';
   import { languageName } from '#i18n/format';
   import { LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
@@ -23,27 +22,22 @@
   interface Props {
     /** Whether a run is on screen. Without one, the menu has only settings. */
     readonly showsRun: boolean;
-    readonly inSandbox: boolean;
-    /** The top bar has no button for it in the sandbox, or on a phone. */
-    readonly exporting: Item;
-    /** The other buttons for which the top bar has no room. */
+    /** The buttons for which the top bar has no room. */
     readonly runActions: readonly Item[];
     readonly ontour: () => void;
-    readonly onlogs: () => void;
     /** Buttons that open menus or dialogs of their own, and come before the items. */
     readonly first?: Snippet | undefined;
   }
-  const { showsRun, inSandbox, exporting, runActions, ontour, onlogs, first }: Props = $props();
+  const { showsRun, runActions, ontour, first }: Props = $props();
   const context = getRunContext();
   const ui = getUiContext();
-  const { commands, diagram } = context;
+  const { commands, diagram, detail } = context;
   const { dialogs, theme } = ui;
-  const phone = new MediaQuery('width < 700px');
   const article = $derived(currentSectionLink(context));
 
   /** The first buttons leave the menu open under their own, until one of them has changed the run or opened a dialog. */
   const situation = $derived.by(() => {
-    if (first === undefined || !inSandbox) return '';
+    if (first === undefined) return '';
     const { run } = context.session;
     return [run?.runId, run?.commands.at(-1)?.frame, dialogs.current?.kind].join();
   });
@@ -67,20 +61,24 @@
   );
   const runItems: readonly Item[] = $derived([
     ...historyItems,
-    ...(phone.current || inSandbox ? [exporting] : []),
     ...runActions,
+    { name: t().export, perform: openExport.bind(null, context, ui, undefined) },
     {
       name: diagram.current === 'stage' ? t().showSpaceTime : t().showStage,
       key: 's',
       perform: diagram.toggle,
     },
-    { name: t().showLogs, perform: onlogs },
+    {
+      name: detail.level === 'basic' ? t().showInternals : t().hideInternals,
+      perform: () => (detail.level = detail.level === 'basic' ? 'internals' : 'basic'),
+    },
     { name: t().runCommand, key: '/', perform: commands.choose.bind(null, null, {}) },
     ...(context.session.run?.commandTypes.includes('runUntil') === true
       ? [{ name: t().runUntil, key: 'u', perform: commands.runUntil.bind(null, null) }]
       : []),
     { name: t().branchHere, key: 'b', perform: commands.branch },
     { name: t().whatIf, perform: dialogs.open.bind(null, { kind: 'compare' }) },
+    { name: t().configuration, perform: dialogs.open.bind(null, { kind: 'configuration' }) },
     { name: editActionName(context.session.run), perform: () => void startEditing(context) },
     { name: common().legend, perform: dialogs.open.bind(null, { kind: 'marks' }) },
     { name: t().tour, perform: ontour },
@@ -147,7 +145,7 @@
   </button>
   {#if isOpen}
     <div class="popup divided" data-testid="more-menu">
-      {#if first !== undefined && inSandbox}<div class="group inline">{@render first()}</div>{/if}
+      {#if first !== undefined}<div class="group inline">{@render first()}</div>{/if}
       {#if showsRun}
         <div class="group">
           {#each runItems as runItem, index (index)}{@render item(runItem)}{/each}

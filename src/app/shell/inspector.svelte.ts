@@ -1,31 +1,31 @@
-import { readSaved, removeSaved, writeSaved } from '../ui/local-storage';
-import type { PanelId } from './panels';
+export const INSPECTOR_TABS = ['story', 'why', 'logs', 'metrics'] as const;
 
-const STORAGE_KEY = 'isrscope.inspector';
+export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 
-/** Whether the inspector is open, and its panel. It stays open across visits until the user closes it. */
+/** The tab that the side column shows. */
 export class Inspector {
-  isOpen = $state(readSaved(STORAGE_KEY) !== null);
-  panel = $state<PanelId>('why');
-  /** Whether the panel takes the focus as soon as it is on screen. */
+  tab = $state<InspectorTab>('story');
+  /** Whether the tabs are shown where they have to share their place: in a compact window, and beside the editor. */
+  isOpen = $state(false);
+  /** Whether the tab's panel takes the focus as soon as it is on screen. */
   wantsFocus = $state(false);
 
-  /** Shows a panel and leaves the focus where it is. */
-  readonly show = (panel: PanelId): void => {
-    this.panel = panel;
+  /** Shows a tab and leaves the focus where it is. */
+  readonly show = (tab: InspectorTab): void => {
+    this.tab = tab;
     this.isOpen = true;
-    writeSaved(STORAGE_KEY, 'open');
   };
 
-  /** Shows a panel and moves the focus into it. */
-  readonly enter = (panel: PanelId): void => {
-    this.show(panel);
+  /** Shows a tab and moves the focus into its panel. */
+  readonly enter = (tab: InspectorTab): void => {
+    this.show(tab);
     this.wantsFocus = true;
   };
 
+  /** Returns to the story's current entry. */
   readonly close = (): void => {
+    this.tab = 'story';
     this.isOpen = false;
     this.wantsFocus = false;
-    removeSaved(STORAGE_KEY);
   };
 }

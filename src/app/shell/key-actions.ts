@@ -37,7 +37,7 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
       return;
     case 'notes':
       presentation.stop();
-      inspector.show('notes');
+      inspector.enter('story');
       return;
     case 'view':
       // A presentation only shows the stage.

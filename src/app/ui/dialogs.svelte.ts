@@ -22,6 +22,8 @@ export type DialogRequest =
   /** A link that the browser did not let the page copy. */
   | { readonly kind: 'link'; readonly url: string; readonly canEmbed: boolean }
   | { readonly kind: 'compare' }
+  /** The open run's configuration, from which another run can be started. */
+  | { readonly kind: 'configuration' }
   /** The user's stored runs. */
   | { readonly kind: 'runs' }
   | ({ readonly kind: 'report' } & Report)

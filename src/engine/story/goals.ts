@@ -15,9 +15,6 @@ export function metGoalsOf(story: Story, after: FrameIndex = -1): MetGoals {
 
 function goalsMetBy({ kind, event, rejection, before, after }: KeyEvent): readonly SandboxGoal[] {
   switch (kind) {
-    case 'commit':
-    case 'advance':
-      return ['commit'];
     case 'election':
       // An election usually removes the former leader from the ISR.
       return without(before.view.partition.isr, after.view.partition.isr).length > 0

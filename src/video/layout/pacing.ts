@@ -415,7 +415,7 @@ function captionOf(script: VideoScript, { from, to, step, answers }: Part): Text
     ? (step?.name ?? answers?.choices[answers.right]?.label)
     : undefined;
   const text = step?.text ?? fallback ?? last.text;
-  if (step?.automatic !== undefined) return { ...last, text, waitsForEvent: true };
+  if (step?.automatic !== undefined) return { ...last, text };
   // The title card has shown the problem.
   return { ...last, text: to === 0 ? text.slice(script.problem?.length).trim() : text, letter };
 }

@@ -86,8 +86,6 @@ export type Caption =
       readonly letter: string | null;
       /** A voice says the text, so the screen shows only its headline. */
       readonly isSpoken?: true;
-      /** The text is shown only from its event on, so it is never ahead of the stage. */
-      readonly waitsForEvent?: true;
     }
   /** The caption of a press in a deck of slides, under its own `lead`. */
   | {

@@ -179,6 +179,7 @@ export interface RunSummary {
 
 /** Everything about the open run that does not depend on the frame. */
 export interface RunInfo {
+  readonly kind: 'scenario' | 'tryIt' | 'whatIf' | 'sandbox' | 'branch' | 'attempt' | 'exercise';
   readonly runId: string;
   readonly title: string;
   /** True for a user's run, which commands extend; false for a scenario's own run, which never changes. */
@@ -300,7 +301,7 @@ export interface StepInfo {
   /** The cluster time at the step's last frame. */
   readonly nowMs: Ms;
   readonly text: string | null;
-  /** The frame from which the caption is true. If absent, the caption is shown during the whole playback towards the step. */
+  /** The frame from which the caption is true. If absent, that is the step's last frame. */
   readonly eventAt?: FrameIndex;
   /** Set if the previous step's caption stays true until `eventAt`, so that no caption from the run's story is needed in between. */
   readonly keepsPrevious?: true;
@@ -314,6 +315,8 @@ interface AutomaticStep {
   readonly kind: StepKind;
   /** The frame at which the step's chain of events is complete for the first time. The step's later frames only repeat it. */
   readonly shownAt: FrameIndex;
+  /** The cluster time of the step's deciding event. */
+  readonly atMs: Ms;
   readonly isCommanded: boolean;
   /** Whether the step is the run's first consequence of its kind. Live play stops at such a step. */
   readonly isDiscovery: boolean;

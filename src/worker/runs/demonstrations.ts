@@ -89,9 +89,6 @@ const cutOffFollower: Moves = (script, { leader, follower }) => {
 };
 
 const KAFKA_MOVES: Record<SandboxGoal, Moves> = {
-  commit(script) {
-    sendRecord(script);
-  },
   stall: cutOffFollower,
   shrink: cutOffFollower,
   expand(script, roles) {
@@ -140,10 +137,6 @@ const promoteAfterWrite: Moves = (script, { follower }) => {
 };
 
 const MINIKAFKA_MOVES: Record<SandboxGoal, Moves> = {
-  commit(script) {
-    sendRecord(script, '1');
-    script.give(FETCH);
-  },
   stall(script) {
     sendRecord(script);
     script.wait(script.view.settings.replicaLagTimeMaxMs + 1);

@@ -38,7 +38,7 @@ export interface Narration {
   /** Present only for a what-if: the earlier questions that it builds on, followed by its own question. */
   readonly asked?: readonly WhatIfAbout[];
   /** The fields that override the run's info, with texts in the language that is chosen at the time of the call. */
-  info(): Pick<RunInfo, 'language' | 'steps' | 'tryIt' | 'whatIf'>;
+  info(): Pick<RunInfo, 'kind' | 'language' | 'steps' | 'tryIt' | 'whatIf'>;
 }
 
 /** How many of the run's newest commands are undone. */

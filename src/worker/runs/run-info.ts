@@ -42,6 +42,16 @@ export function runInfo(
   const hasGoals =
     run.kind === 'own' && run.scenarioId === null && exerciseId === null && narration === undefined;
   return {
+    kind:
+      run.kind !== 'own'
+        ? 'scenario'
+        : exerciseId !== null
+          ? 'exercise'
+          : attemptIdOf(madeAs) !== null
+            ? 'attempt'
+            : run.scenarioId === null
+              ? 'sandbox'
+              : 'branch',
     runId: run.runId,
     title: around.repository.titleOf(run),
     isOwn: run.kind === 'own',

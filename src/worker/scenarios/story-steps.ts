@@ -50,6 +50,7 @@ export function storyStepsOf(track: TrackHandle, after: FrameIndex): readonly St
       automatic: {
         kind: main.kind,
         shownAt,
+        atMs: timeOf(track, main.frame),
         isCommanded,
         isDiscovery: discoveries.has(step),
         nameByPartition: names.length === 0 ? null : Object.fromEntries(names),

@@ -48,6 +48,7 @@ function infoAt(
   const { value, option, outcome, region, frame } = point;
   const headline = resultSentence(tryIt, point);
   return {
+    kind: 'tryIt' as const,
     language: localizeScenario(lesson).language,
     steps: [
       {

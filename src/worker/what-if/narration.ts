@@ -90,6 +90,7 @@ export function narrationOf(
         notes: [...notes, ...narrated.opening()],
       };
       return {
+        kind: 'whatIf' as const,
         language: chosen().language,
         steps: withEventFrames(track, steps),
         tryIt: null,

@@ -33,6 +33,7 @@
   {@render children()}
   <button
     type="button"
+    class="link"
     onclick={() => {
       if (next !== 'nothing') onhint();
       shown = next;
@@ -45,11 +46,7 @@
 
 <style>
   p {
-    margin: 2px 0 0;
-    font-size: var(--text-m);
-    line-height: 1.3;
-  }
-  button {
-    margin-left: var(--space-1);
+    font-size: var(--reading, var(--text-m));
+    line-height: 1.4;
   }
 </style>

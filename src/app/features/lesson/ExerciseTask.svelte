@@ -1,48 +1,51 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import t from '#texts/lesson';
   import type { ExerciseSummary } from '#worker/protocol/index';
   import { getUiContext } from '../../ui/context';
-  import t from '#texts/lesson';
 
-  /** The exercise that the user is working on, shown in the caption. */
-  interface Props {
-    readonly exercise: ExerciseSummary;
-    /** What the current frame shows. */
-    readonly context: Snippet;
-    readonly onstop: () => void;
-  }
-  const { exercise, context, onstop }: Props = $props();
+  /** The exercise that the user is working on. */
+  const { task, onstop }: { task: ExerciseSummary; onstop: () => void } = $props();
   const { dialogs } = getUiContext();
-  const solved = $derived(exercise.solvedBy !== null);
+  const isSolved = $derived(task.solvedBy !== null);
 </script>
 
-<div data-testid="task">
+<div class="request-box" data-testid="task">
+  <h2 class="kicker">
+    {t().exerciseTitle(task.number, task.title)}
+    {#if isSolved}<b>{t().solvedBadge}</b>{/if}
+  </h2>
+  <!-- A text that scrolls must be reachable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <p tabindex="0">{task.task}</p>
   <div class="inline">
-    <h2>{t().exerciseTitle(exercise.number, exercise.title)}</h2>
-    {#if solved}<b class="solved">{t().solvedBadge}</b>{/if}
     <button
       type="button"
+      class="link"
       onclick={() => {
-        dialogs.open({ kind: 'exercise', exerciseId: exercise.id });
+        dialogs.open({ kind: 'exercise', exerciseId: task.id });
       }}
     >
       {t().hintAndAnswer}
     </button>
-    <button type="button" onclick={onstop}>
-      {solved ? t().finishExercise : t().leaveExercise}
+    <button
+      type="button"
+      class="link"
+      onclick={() => {
+        if (isSolved) location.hash = '#/chapter';
+        onstop();
+      }}
+    >
+      {isSolved ? t().finishExercise : t().leaveExercise}
     </button>
   </div>
-  <p>{exercise.task}</p>
 </div>
-{@render context()}
 
 <style>
   p {
-    margin: 2px 0 0;
-    font-size: var(--text-m);
-    line-height: 1.3;
+    max-height: max(2lh, 40dvh - 220px);
+    overflow-y: auto;
   }
-  .solved {
+  b {
     color: var(--ok);
   }
 </style>

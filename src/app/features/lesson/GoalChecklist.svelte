@@ -6,7 +6,7 @@
   const { parts, done }: { parts: readonly GoalPart[]; done: number } = $props();
 </script>
 
-<ol class="inline" aria-label={t().checklistLabel} aria-live="polite" data-testid="checklist">
+<ol class="stack" aria-label={t().checklistLabel} aria-live="polite" data-testid="checklist">
   {#each parts as { label }, index (index)}
     {@const isDone = index < done}
     <li class:done={isDone} aria-atomic="true">
@@ -19,15 +19,14 @@
 
 <style>
   ol {
-    gap: 2px var(--space-4);
-    margin: 2px 0 0;
-    font-size: var(--text-m);
+    gap: var(--space-1);
+    font-size: var(--reading, var(--text-m));
     line-height: 20px;
   }
   li {
     position: relative;
     display: flex;
-    gap: var(--space-1);
+    gap: var(--space-2);
   }
   .box {
     flex: none;

@@ -24,7 +24,7 @@
 <style>
   p {
     margin: 0;
-    padding: var(--space-1) var(--space-3);
+    padding: 6px var(--space-3);
     border-radius: var(--radius-m);
     background: var(--bad-bg);
     font-size: var(--text-m);

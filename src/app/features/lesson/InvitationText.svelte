@@ -7,7 +7,7 @@
   const { invitation }: { invitation: Invitation } = $props();
 </script>
 
-<p data-testid="invitation">
+<p class="request-box" data-testid="invitation">
   <svg viewBox="0 0 28 28" aria-hidden="true">
     <circle cx="14" cy="14" r="14" />
     <ControlIcon icon={invitation.icon} x={14} y={14} />
@@ -20,31 +20,13 @@
     display: flex;
     align-items: center;
     gap: var(--space-2);
-    margin-bottom: 6px;
-    font-size: var(--text-m);
-    font-weight: 600;
-    line-height: 1.2;
-    overflow-wrap: anywhere;
   }
   b {
     color: var(--accent);
-    font-weight: inherit;
   }
   svg {
     flex: none;
     width: 22px;
     fill: var(--ink);
-  }
-  /* A phone's caption has room for one more line. */
-  @media (width < 700px) {
-    p {
-      gap: 6px;
-      margin-bottom: 3px;
-      font-size: var(--text-s);
-      line-height: 1.1;
-    }
-    svg {
-      width: 17px;
-    }
   }
 </style>

@@ -21,7 +21,7 @@
 </script>
 
 <h2>
-  <span class="lead">{t().predictLead}</span>
+  <span class="kicker">{t().predictLead}</span>
   <span lang={foreign(run.language)}>{question.ask}</span>
 </h2>
 <div class="choices inline">
@@ -43,18 +43,23 @@
 
 <style>
   h2 {
-    margin: 0 0 var(--space-1);
+    --headline: calc(var(--reading) + 2px);
+    margin: 0 0 var(--space-2);
     font-size: var(--text-xl);
     line-height: 1.3;
-  }
-  .lead {
-    color: var(--accent);
   }
   .choices {
     row-gap: var(--space-1);
   }
+  .hint {
+    flex-basis: 100%;
+    line-height: 1.2;
+  }
   .choices button {
+    flex: 1 1 auto;
     min-width: 64px;
+    min-height: max(38px, var(--row-height));
+    background: var(--page);
     border-color: var(--accent);
     font-size: var(--text-m);
     font-weight: 600;
@@ -62,13 +67,6 @@
   @media (width < 1024px) {
     h2 {
       font-size: var(--text-l);
-    }
-    .hint {
-      flex-basis: 100%;
-      line-height: 1.1;
-    }
-    .choices button {
-      flex: 1 1 auto;
     }
   }
 </style>

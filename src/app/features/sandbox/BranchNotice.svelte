@@ -10,10 +10,11 @@
 <div role="status">
   {#if origin !== null}
     {@const { runId, frame, isLesson } = origin}
-    <p data-testid="branch-notice">
+    <p class="request-box" data-testid="branch-notice">
       {isLesson ? t().branchOfLesson : t().branchOfRun}
       <button
         type="button"
+        class="link"
         onclick={() => {
           runs.openRun(runId, frame);
         }}
@@ -23,32 +24,3 @@
     </p>
   {/if}
 </div>
-
-<style>
-  p {
-    display: flex;
-    align-items: center;
-    justify-content: center;
-    gap: 2px var(--space-3);
-    padding: var(--space-1) var(--space-3);
-    background: var(--accent-bg);
-  }
-  button {
-    flex: none;
-  }
-  /* Here it shares the caption's fixed height. */
-  @media (width >= 1024px) {
-    div:not(:has(p)) {
-      position: absolute;
-    }
-    p {
-      width: fit-content;
-      padding: 0 0 0 var(--space-2);
-      border-radius: var(--radius-m);
-    }
-    button {
-      min-height: 24px;
-      padding-block: 0;
-    }
-  }
-</style>

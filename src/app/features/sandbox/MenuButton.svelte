@@ -1,25 +1,24 @@
 <script lang="ts">
-  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import type { Snippet } from 'svelte';
   import CommandMenu from './CommandMenu.svelte';
   import type { MenuItem } from './menu-item';
 
   interface Props {
-    readonly label: string;
+    readonly look: 'quiet' | 'link';
+    /** The menu's name. */
     readonly title: string;
     /** Called only while the menu is open. */
     readonly items: () => readonly MenuItem[];
-    /** The label alone would not say what the menu is. */
-    readonly isNamedByTitle?: boolean;
-    readonly isQuiet?: boolean;
+    readonly children: Snippet;
   }
-  const { label, title, items, isNamedByTitle = false, isQuiet = false }: Props = $props();
+  const { look, title, items, children }: Props = $props();
   let anchor = $state.raw<DOMRect | null>(null);
 </script>
 
 <button
   type="button"
-  class:quiet={isQuiet}
-  aria-label={isNamedByTitle ? title : undefined}
+  class={look}
+  {title}
   aria-haspopup="menu"
   aria-expanded={anchor !== null}
   onclick={({ currentTarget }) => {
@@ -28,8 +27,7 @@
     anchor = currentTarget.getBoundingClientRect();
   }}
 >
-  {label}
-  <ChevronDown />
+  {@render children()}
 </button>
 {#if anchor !== null}
   <CommandMenu

@@ -5,6 +5,8 @@ import t from '#texts/run-labels';
 
 /** Slow enough for each record to be followed on the stage. */
 const SEND_INTERVAL_MS = 2_000;
+/** As in the lessons. With Kafka's 30 s, a waiting write times out before the ISR shrinks. */
+const LAG_LIMIT_MS = 10_000;
 
 interface Sandbox {
   readonly modelId: string;
@@ -19,7 +21,9 @@ export function newSandbox(modelId = 'kafka'): Sandbox {
     producers: [{ client: 'producer', intervalMs: SEND_INTERVAL_MS }],
     consumers: [{ client: 'consumer', config: { 'auto.offset.reset': 'earliest' }, polling: true }],
   };
-  const config = capabilities.network ? { ...defaultConfig, clients } : defaultConfig;
+  const config = capabilities.network
+    ? { ...defaultConfig, replicaLagTimeMaxMs: LAG_LIMIT_MS, clients }
+    : defaultConfig;
   return { modelId, config, title: sandboxTitle(modelId, config) };
 }
 

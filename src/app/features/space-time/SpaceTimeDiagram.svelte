@@ -18,10 +18,8 @@
     readonly width: number;
     readonly height: number;
     readonly phone: boolean;
-    /** The frames that are shown now; null: space-time is not. */
-    readonly onshown: (shown: FramePage | null) => void;
   }
-  const { run, width, height, phone, onshown }: Props = $props();
+  const { run, width, height, phone }: Props = $props();
   const { session, player, selector, predictions, diagram, detail } = getRunContext();
 
   const pages = new SpaceTimePages(session);
@@ -61,12 +59,10 @@
 
   $effect(() => {
     const range = wanted;
-    const now = shown;
     const needsPartition = session.partition === null && run.partitions.length > 0;
     untrack(() => {
       if (needsPartition) session.openAnyPartition();
       void pages.want(range);
-      onshown(now);
     });
   });
 

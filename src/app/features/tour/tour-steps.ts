@@ -14,7 +14,7 @@ export const tourSteps = (showsCluster: boolean): readonly TourStep[] => [
     text: showsCluster ? t().clusterText : t().stageText,
   },
   { part: '[data-testid="caption"]', title: t().captionTitle, text: t().captionText },
-  { part: '#why-button', title: t().inspectorTitle, text: t().inspectorText },
+  { part: '[role="tablist"], #sheet-button', title: t().inspectorTitle, text: t().inspectorText },
   { part: '[data-testid="timeline-area"]', title: t().timelineTitle, text: t().timelineText },
   { part: 'header nav', title: t().learnTitle, text: t().learnText },
 ];

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { foreign } from '#i18n/format';
   import { valueText } from '#lessons/try-it/words';
   import type { TryItInfo } from '#worker/protocol/index';
@@ -22,8 +22,19 @@
     readonly takesFocus?: boolean;
     /** Charts only earlier results while an audience guesses. */
     readonly hidesResult?: boolean;
+    /** Leaves out the chart, where it would push the outcome out of sight. */
+    readonly isBrief?: boolean;
+    /** The outcome in words, which follows the controls. */
+    readonly children?: Snippet;
   }
-  const { tryIt, isCompact, takesFocus = false, hidesResult = false }: Props = $props();
+  const {
+    tryIt,
+    isCompact,
+    takesFocus = false,
+    hidesResult = false,
+    isBrief = false,
+    children,
+  }: Props = $props();
   const context = getRunContext();
   const controls = new TryControls(context);
   $effect(controls.fillChart);
@@ -83,6 +94,7 @@
 <section
   class="try-it"
   class:compact={isCompact}
+  class:brief={isBrief}
   aria-labelledby="{id}-question"
   data-testid="try-it"
   data-complete={chart?.isComplete}
@@ -170,6 +182,7 @@
       />
     </div>
   {/if}
+  {#if children !== undefined}<div class="outcome">{@render children()}</div>{/if}
 </section>
 
 <style>
@@ -329,29 +342,22 @@
       border: 0;
     }
   }
-  /* A phone on its side must have room for the caption, which says what the slider has changed. */
-  @media (width < 1024px) and (height < 560px) {
-    .compact {
-      --thumb: 24px;
-      --row-height: 26px;
-      h2,
-      .value {
-        font-size: var(--text-s);
-        line-height: 1.15;
-      }
-      .key {
-        margin: 0;
-        line-height: 1.15;
-      }
-      .chart {
-        flex-basis: 124px;
-      }
-      input {
-        height: 32px;
-      }
-      .switch :global(button) {
-        padding: 0 var(--space-2);
-      }
+  .outcome {
+    margin-top: var(--space-2);
+  }
+  .try-it:has(.outcome) {
+    --headline: var(--reading);
+    --row-height: 30px;
+  }
+  .brief {
+    :is(.key, .chart, .others) {
+      display: none;
+    }
+    input {
+      width: 100%;
+      height: 32px;
+      margin: 0;
+      background-size: calc(100% - var(--thumb)) 6px;
     }
   }
 </style>

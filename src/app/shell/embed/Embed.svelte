@@ -249,14 +249,7 @@
           {@attach observeSize(resized)}
         >
           {#if moment !== null && stageWidth > 0}
-            <MainDiagram
-              {run}
-              {moment}
-              width={stageWidth}
-              height={stageHeight}
-              {phone}
-              onshown={() => undefined}
-            />
+            <MainDiagram {run} {moment} width={stageWidth} height={stageHeight} {phone} />
           {/if}
         </section>
         {#if run.tryIt !== null}

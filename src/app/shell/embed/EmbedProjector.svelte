@@ -10,7 +10,6 @@
   import ProgressBar from '#present/ProgressBar.svelte';
   import { answerLine, letterOf } from '#present/stops';
   import { beforeAnswers } from '#app/run/unanswered';
-  import common from '#texts/common';
   import t from '#texts/present';
   import shellTexts from '#texts/shell';
   import type { RunInfo } from '#worker/protocol/index';
@@ -45,8 +44,7 @@
   );
   const lead = $derived.by(() => {
     if (player.pace === 'fast-forward') return t().fastForwarding;
-    if (answered !== null) return answerLine(answered);
-    return caption.isAhead ? common().endOfStepLabel : '';
+    return answered === null ? '' : answerLine(answered);
   });
 
   function resized({ width, height }: { readonly width: number; readonly height: number }): void {

@@ -3,7 +3,6 @@
   import { foreign } from '#i18n/format';
   import GuessVerdict from '../../features/lesson/GuessVerdict.svelte';
   import Question from '../../features/lesson/Question.svelte';
-  import common from '#texts/common';
   import { captionText, type CaptionText } from '../../drawing/layout';
   import type { RunInfo } from '#worker/protocol/index';
   import PlayedVerdict from '../../features/lesson/PlayedVerdict.svelte';
@@ -20,39 +19,27 @@
    * room for them, so nothing else moves.
    */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
-  const { session, narrative, caption, predictions, prompts } = getRunContext();
+  const { session, caption, prompts } = getRunContext();
   const narrates = $derived(!embedding.has('panel'));
   const asks = $derived(narrates && embedding.asksQuestions);
   const narrated = $derived(session.selection.kind === 'frame');
 
   const own = $derived(caption.step === null ? null : captionText(caption.text));
-  /** Under one of a step's earlier events, its narration says where the step leads, unless a question comes first. */
-  const ahead = $derived.by(() => {
-    const { step, index } = narrative;
-    if (step === null || step.eventAt !== undefined || index >= step.frame) return null;
-    return (predictions.nextUnansweredAt ?? Infinity) < step.frame ? null : step.text;
-  });
   const narration = $derived(
     narrated
-      ? (own?.explanation ?? (ahead === null ? '' : captionText(ahead).headline))
+      ? (own?.explanation ?? '')
       : (session.selectedAnswer?.whyNot ?? session.selectedAnswer?.sentence ?? ''),
   );
-  const isAhead = $derived(narrated && own === null && ahead !== null);
 
   const lengthOf = ({ headline, explanation }: CaptionText): number =>
     headline.length + (narrates ? explanation.length : 0);
   const rulers = $derived.by(() => {
-    const label = common().endOfStepLabel;
     const steps = run.steps.map(({ text }) => captionText(text ?? ''));
-    const events = embedding.sentences.map(({ index, sentence, headline = '' }) => {
-      const step = steps[run.steps.findIndex(({ frame }) => frame >= index)]?.headline ?? '';
-      return {
-        headline: headline.length > sentence.length ? headline : sentence,
-        explanation: step === '' ? '' : `${label} ${step}`,
-      };
-    });
-    const approached = steps.map((step) => ({ ...step, headline: `${label} ${step.headline}` }));
-    return [...longest(approached, lengthOf), ...longest(events, lengthOf)];
+    const events = embedding.sentences.map(({ sentence, headline = '' }) => ({
+      headline: headline.length > sentence.length ? headline : sentence,
+      explanation: '',
+    }));
+    return [...longest(steps, lengthOf), ...longest(events, lengthOf)];
   });
 
   /**
@@ -83,14 +70,12 @@
         <Prediction {run} />
       {:else}
         <p class="frame">
-          {#if caption.isAhead}<span class="ahead">{common().endOfStepLabel}</span>{/if}
           <span data-testid="sentence" lang={own === null ? undefined : foreign(run.language)}>
             {own?.headline ?? caption.text}
           </span>
         </p>
         {#if narrates}
           <p class="narration" data-testid="narration">
-            {#if isAhead}{common().endOfStepLabel}{/if}
             <span lang={narrated ? foreign(run.language) : undefined}>{narration}</span>
           </p>
         {/if}
@@ -143,10 +128,6 @@
     font-size: clamp(var(--text-m), 1.8vw, var(--heading-s));
     font-weight: 600;
     line-height: 1.3;
-  }
-  .ahead {
-    color: var(--ink2);
-    font-weight: 400;
   }
   .narration {
     color: var(--ink2);

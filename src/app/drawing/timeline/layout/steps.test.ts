@@ -27,6 +27,7 @@ describe('markersOf', () => {
       kind: 'election',
       shownAt: 7,
       isCommanded: false,
+      atMs: 0,
       isDiscovery: true,
       nameByPartition: null,
     } as const;

@@ -7,31 +7,19 @@
   import { callItem, submenu, type MenuItem } from '../menu-item';
   import MenuButton from '../MenuButton.svelte';
   import t from '#texts/live-sandbox';
-  import { newClusterSandbox, newSandbox } from '../new-sandbox';
-  import { currentConfig, type Cluster, type ShownFrame } from './current-config';
+  import type { ShownFrame } from './current-config';
   import { startSandbox } from './start-sandbox';
   import type { Setting } from './setting';
   import { settingsOf } from './settings';
   import SettingsDialog from './SettingsDialog.svelte';
 
-  /** What concerns the sandbox's run as a whole: the other runs, a new one, and the settings that have no control on the stage. */
+  /** Changes the settings of the sandbox that have no control on the stage. */
   const { run }: { run: RunInfo } = $props();
   const context = getRunContext();
   const { session, player, commands, story } = context;
   const { dialogs } = getUiContext();
   const frame = $derived(session.moment === null ? undefined : shownFrame(session.moment));
   let showsSettings = $state(false);
-
-  function newItems(shown: ShownFrame): readonly MenuItem[] {
-    const item = (label: string, cluster: () => Cluster): MenuItem =>
-      callItem(label, () => void startSandbox(context, cluster(), { isUnrelated: true }));
-    return [
-      item(t().newKafka, newSandbox),
-      item(t().newCluster, newClusterSandbox),
-      item(t().newMiniKafka, () => newSandbox('minikafka')),
-      item(t().startFresh, () => ({ modelId: run.modelId, config: currentConfig(run, shown) })),
-    ];
-  }
 
   function choiceItem({ label, description, isCurrent, change }: Setting['choices'][number]) {
     return {
@@ -78,11 +66,9 @@
 </script>
 
 {#if frame !== undefined}
-  <button type="button" class="quiet" onclick={dialogs.open.bind(null, { kind: 'runs' })}>
-    {t().myRuns}
-  </button>
-  <MenuButton isQuiet label={t().newRun} title={t().newRunMenu} items={() => newItems(frame)} />
-  <MenuButton isQuiet label={t().settings} title={t().settings} items={() => settingItems(frame)} />
+  <MenuButton look="link" title={t().changeSettings} items={() => settingItems(frame)}>
+    {t().change}
+  </MenuButton>
   {#if showsSettings}
     <SettingsDialog {run} {frame} onclose={() => (showsSettings = false)} />
   {/if}

@@ -3,10 +3,11 @@
   import t from '#texts/configuration';
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
+  import Dialog from '../../ui/Dialog.svelte';
   import { ConfigDraft } from './config-draft.svelte';
   import ConfigFields from './ConfigFields.svelte';
 
-  const { run }: { run: RunInfo } = $props();
+  const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
   const { commands, clearInputFailure } = getRunContext();
   const draft = untrack(() => new ConfigDraft(run.modelId, run.config));
   let keepCommands = $state(true);
@@ -16,18 +17,21 @@
     if (draft.config === null) return;
     const from = keepCommands ? run.scenarioId : null;
     commands.create(draft.config, from, draft.titled(from === null ? t().myRun : run.title));
+    onclose();
   }
 </script>
 
-<form class="stack" onsubmit={create} data-testid="config">
-  <ConfigFields {draft} />
-  {#if run.scenarioId !== null}
-    <label class="option">
-      <input type="checkbox" bind:checked={keepCommands} onchange={clearInputFailure} />
-      <span>{t().replayCommands}</span>
-    </label>
-  {/if}
-  <button type="submit" class="primary" disabled={draft.config === null}>
-    {t().startRunButton}
-  </button>
-</form>
+<Dialog title={t().dialogTitle} {onclose}>
+  <form class="stack" onsubmit={create} data-testid="config">
+    <ConfigFields {draft} />
+    {#if run.scenarioId !== null}
+      <label class="option">
+        <input type="checkbox" bind:checked={keepCommands} onchange={clearInputFailure} />
+        <span>{t().replayCommands}</span>
+      </label>
+    {/if}
+    <button type="submit" class="primary" disabled={draft.config === null}>
+      {t().startRunButton}
+    </button>
+  </form>
+</Dialog>

@@ -1,15 +1,15 @@
 <script lang="ts">
   import t from '#texts/notes';
   import type { Source } from '#worker/protocol/index';
-  import { sourceLink } from './layout/source-link';
+  import { sourceLink } from './source-link';
 
   /** What the open scenario is taken from. */
   const { sources }: { sources: readonly Source[] } = $props();
   const links = $derived(sources.map(sourceLink));
 </script>
 
-<section aria-labelledby="taken-from" data-testid="sources">
-  <h3 id="taken-from">{t().sourcesHeading}</h3>
+<details data-testid="sources">
+  <summary>{t().sourcesHeading}</summary>
   <ul class="bare">
     {#each links as { text, href } (text)}
       <li class="option">
@@ -25,10 +25,12 @@
       </li>
     {/each}
   </ul>
-</section>
+</details>
 
 <style>
-  ul {
+  details {
+    margin: var(--space-1) 0 0 38px;
+    color: var(--ink2);
     overflow-wrap: anywhere;
   }
 </style>

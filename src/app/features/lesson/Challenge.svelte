@@ -1,0 +1,60 @@
+<script lang="ts">
+  import { paragraph } from '#i18n/words';
+  import t from '#texts/lesson-ending';
+  import { getRunContext } from '../../run/context';
+  import ChallengeVerdict from './ChallengeVerdict.svelte';
+  import FurtherReading from './FurtherReading.svelte';
+  import GoalChecklist from './GoalChecklist.svelte';
+  import type { LessonEnding } from './lesson-ending.svelte';
+
+  /** A challenge's task with the verdict on the attempt so far, and then its success. */
+  interface Props {
+    readonly ending: LessonEnding;
+    readonly isSolved: boolean;
+    /** “Solved” waits until the solution is stored. */
+    readonly isStored: boolean;
+    readonly hasMoves: boolean;
+    readonly onhint: () => void;
+  }
+  const { ending, isSolved, isStored, hasMoves, onhint }: Props = $props();
+  const { session } = getRunContext();
+  const { conclusion } = $derived(ending);
+  const parts = $derived(conclusion?.parts ?? []);
+  const done = $derived(parts.filter(({ doneAt }) => session.index >= (doneAt ?? Infinity)).length);
+</script>
+
+{#if conclusion !== null}
+  <div class="stack" data-testid="conclusion">
+    <div role="status">
+      <h2>
+        {#if isSolved && isStored}
+          <span class="kicker solved">{t().solvedLead}</span> {conclusion.success}
+        {:else}
+          <span class="kicker">{t().challengeLead}</span> {conclusion.task}
+        {/if}
+      </h2>
+    </div>
+    {#if parts.length > 1 || conclusion.hasSolution}<GoalChecklist {parts} {done} />{/if}
+    {#if isSolved}
+      <FurtherReading {ending} />
+    {:else}
+      <ChallengeVerdict
+        nudge={parts[done]?.nudge ?? ''}
+        hint={conclusion.hasSolution && session.run?.capabilities.network === true
+          ? paragraph([conclusion.hint, t().clockAfterEach])
+          : conclusion.hint}
+        {hasMoves}
+        {onhint}
+      />
+    {/if}
+  </div>
+{/if}
+
+<style>
+  h2 {
+    --headline: calc(var(--reading) + 2px);
+  }
+  .solved {
+    color: var(--ok);
+  }
+</style>

@@ -1,0 +1,92 @@
+<script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import t from '#texts/shell';
+  import { stageColumns } from '../drawing/layout';
+  import type { LessonEnding } from '../features/lesson/lesson-ending.svelte';
+  import type { ActiveExercise } from '../run/active-exercise.svelte';
+  import { getRunContext } from '../run/context';
+  import { compact } from '../ui/compact';
+  import LegendButton from '../ui/LegendButton.svelte';
+  import { observeSize } from '../ui/observe-size';
+  import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
+  import MainDiagram from './MainDiagram.svelte';
+
+  /** Fits the stage, or the space-time view, into its part of the frame. */
+  const { ending, exercise }: { ending: LessonEnding; exercise: ActiveExercise } = $props();
+  const { session, diagram } = getRunContext();
+  const { run, moment } = $derived(session);
+  const phone = new MediaQuery('(width < 700px) and (orientation: portrait)');
+  let size = $state.raw({ width: 704, height: 390 });
+
+  const hasControls = $derived(
+    run?.isOwn === true || ending.part === 'challenge' || exercise.task !== null,
+  );
+
+  /** The number of visible offsets follows the size of the stage. */
+  function resized({ width, height }: typeof size): void {
+    size = { width, height };
+    void session.fit((brokers) => stageColumns({ width, height, phone: phone.current, brokers }));
+  }
+</script>
+
+<div class="room">
+  <div class="stage" data-testid="stage" {@attach observeSize(resized)}>
+    {#if moment === null || run === null}
+      <p role="status">{t().openingTheCluster}</p>
+    {:else}
+      <MainDiagram
+        {run}
+        {moment}
+        {...size}
+        phone={phone.current}
+        controls={hasControls ? (compact.current ? 'large' : 'usual') : 'none'}
+        invitation={ending.invitation}
+        isOverview={ending.part !== null && run.kind === 'scenario'}
+      />
+    {/if}
+  </div>
+  <!-- A compact window has these in the top bar's menu. -->
+  {#if !compact.current && diagram.current === 'space-time'}
+    <div class="switch">
+      <SegmentedSwitch
+        label={t().view}
+        options={[
+          { value: 'stage', name: t().stage },
+          { value: 'space-time', name: t().spaceTime },
+        ]}
+        bind:value={diagram.current}
+      />
+    </div>
+  {:else if !compact.current}
+    <div class="corner"><LegendButton /></div>
+  {/if}
+</div>
+
+<style>
+  .room {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+  }
+  .stage {
+    position: absolute;
+    inset: 0;
+    contain: strict;
+    background: var(--stage);
+    will-change: transform;
+  }
+  p {
+    padding: var(--space-6);
+    color: var(--ink2);
+  }
+  .corner {
+    position: absolute;
+    right: 16px;
+    bottom: 12px;
+  }
+  .switch {
+    position: absolute;
+    top: 3px;
+    left: 240px;
+  }
+</style>

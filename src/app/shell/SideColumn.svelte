@@ -1,0 +1,212 @@
+<script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import List from '@lucide/svelte/icons/list';
+  import { untrack, type Snippet } from 'svelte';
+  import debriefTexts from '#texts/debrief';
+  import t from '#texts/shell';
+  import type { RunInfo } from '#worker/protocol/index';
+  import { ENTRY_LOOKS } from '../drawing';
+  import { captionText } from '../drawing/layout';
+  import { editing } from '../features/editor/editing.svelte';
+  import HarmAlerts from '../features/story/HarmAlerts.svelte';
+  import StepButtons from '../features/story/StepButtons.svelte';
+  import type { StoryButton, StoryEntry, StoryLink } from '../features/story/story-entry';
+  import Story from '../features/story/Story.svelte';
+  import { getRunContext } from '../run/context';
+  import ChunkOutlet from '../ui/ChunkOutlet.svelte';
+  import { compact } from '../ui/compact';
+  import { keepFocus } from '../ui/keep-focus';
+  import { inspectorPanel, investigate } from './chunks';
+  import type { Inspector } from './inspector.svelte';
+  import InspectorTabs from './InspectorTabs.svelte';
+
+  /** The column beside the stage, which a screen fills: its head, the tabs, one request, and Back and Next. */
+  interface Props {
+    readonly run: RunInfo;
+    readonly inspector: Inspector;
+    readonly head: Snippet;
+    readonly entry?: StoryEntry | undefined;
+    readonly links?: readonly StoryLink[];
+    /** What the user is asked to do, such as a goal. */
+    readonly request?: Snippet;
+    /** A scoreboard counts lost records itself, and a challenge has its own verdict on all harms. */
+    readonly alerts?: 'all' | 'invariants' | 'none';
+    readonly back?: StoryButton | undefined;
+    readonly next?: StoryButton | undefined;
+  }
+  const { run, inspector, head, links, request, alerts = 'all', back, ...given }: Props = $props();
+  const { session, caption, prompts, debriefing } = getRunContext();
+  const parts = $derived(investigate.module);
+
+  const isDebriefing = $derived(debriefing.shown !== null && parts !== null);
+  const entry = $derived(isDebriefing ? { look: ENTRY_LOOKS.debrief, body: debrief } : given.entry);
+  const next = $derived(
+    isDebriefing
+      ? { label: debriefTexts().keepPlaying, isPrimary: true, perform: debriefing.keepPlaying }
+      : given.next,
+  );
+  const sharesPlace = $derived(compact.current || editing.lessonOf(run) !== null);
+  const isFolded = $derived(sharesPlace && !inspector.isOpen);
+  const isStory = $derived(inspector.tab === 'story');
+
+  // Another tab, or an open sheet, would hide what waits for the user.
+  const waiting = $derived(entry?.body ?? prompts.question?.commandNumber);
+  $effect(() => {
+    if (waiting !== undefined) untrack(inspector.close);
+  });
+
+  function takeFocus(panel: HTMLElement): void {
+    if (!inspector.wantsFocus) return;
+    inspector.wantsFocus = false;
+    panel.focus();
+  }
+
+  /** Tab leads on from the story, instead of through the top bar and the stage. */
+  function startTabbing(panel: HTMLElement): void {
+    if (document.activeElement?.matches('body, header a') === true)
+      panel.querySelector<HTMLElement>('[data-testid=caption]')?.focus({ preventScroll: true });
+  }
+</script>
+
+{#snippet debrief()}
+  {#if debriefing.shown !== null && parts !== null}
+    {#key debriefing.shown}<parts.DebriefPanel shown={debriefing.shown} />{/key}
+  {/if}
+{/snippet}
+
+<section
+  class="column"
+  class:folded={isFolded}
+  aria-label={t().inspector}
+  data-testid="inspector"
+  tabindex="-1"
+  {@attach keepFocus}
+>
+  <div
+    class="head"
+    class:visually-hidden={isFolded && !compact.current}
+    hidden={isFolded && compact.current}
+  >
+    {@render head()}
+  </div>
+  {#if !isFolded}<InspectorTabs {inspector} />{/if}
+  <!-- A panel that scrolls must be reachable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div
+    id="side-panel"
+    class="panel"
+    role={isFolded ? undefined : 'tabpanel'}
+    aria-labelledby={isFolded ? undefined : `tab-${inspector.tab}`}
+    tabindex="0"
+    data-scrolls
+    {@attach keepFocus}
+    {@attach takeFocus}
+    {@attach startTabbing}
+    {@attach (panel: HTMLElement) => {
+      if (inspector.tab !== 'story') panel.scrollTop = 0;
+    }}
+  >
+    <!-- The story stays alive behind another tab, since its entry can hold a hint or a search that is under way. -->
+    <div hidden={!isStory}>
+      <Story
+        {run}
+        {entry}
+        {links}
+        isFolded={isFolded || !isStory}
+        onpick={() => {
+          debriefing.close();
+          if (compact.current) inspector.close();
+        }}
+      />
+    </div>
+    {#if !isStory && session.moment !== null}
+      {@const { moment } = session}
+      <div class="flow">
+        <ChunkOutlet chunk={inspectorPanel}>
+          {#snippet children({ default: InspectorPanel })}
+            <InspectorPanel tab={inspector.tab} {run} {moment} />
+          {/snippet}
+        </ChunkOutlet>
+      </div>
+    {/if}
+  </div>
+  <div class="foot">
+    {#if isStory}
+      {#if alerts !== 'none'}
+        <HarmAlerts
+          showsLosses={alerts === 'all'}
+          onwhy={() => {
+            inspector.enter('why');
+          }}
+        />
+      {/if}
+    {:else if entry === undefined}
+      <p class="headline" data-testid="headline">
+        {prompts.question?.ask ?? captionText(caption.text).headline}
+      </p>
+    {/if}
+    <div class="request" hidden={!isStory || isDebriefing}>{@render request?.()}</div>
+    <StepButtons {back} {next}>
+      {#if sharesPlace}
+        {@const label = isFolded ? t().openInspector : t().closeInspector}
+        <button
+          type="button"
+          id="sheet-button"
+          class="large"
+          aria-label={label}
+          title={label}
+          aria-expanded={!isFolded}
+          onclick={() => {
+            if (isFolded) inspector.show('story');
+            else inspector.close();
+          }}
+        >
+          {#if isFolded}<List />{:else}<ChevronDown />{/if}
+        </button>
+      {/if}
+    </StepButtons>
+  </div>
+</section>
+
+<style>
+  .column {
+    flex: 1 1 auto;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .head {
+    padding: var(--side-gap) var(--side-padding) var(--space-1);
+  }
+  .panel {
+    position: relative;
+    flex: 1 1 auto;
+    min-height: 0;
+    overflow: hidden auto;
+    padding: var(--space-2) var(--side-padding);
+    outline-offset: -2px;
+  }
+  .flow {
+    padding-top: var(--space-2);
+  }
+  .foot {
+    padding: 0 var(--side-padding) var(--side-gap);
+  }
+  .foot > :global(:last-child),
+  .foot > :global(:is([role='status'], .request):has(p, button)) {
+    margin-top: var(--space-2);
+  }
+  /* Two lines, whatever the text, so that the panel above stays still. */
+  .headline {
+    display: -webkit-box;
+    box-sizing: content-box;
+    height: 2lh;
+    padding-top: var(--space-2);
+    overflow: hidden;
+    border-top: 1px solid var(--line);
+    font-weight: 600;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+</style>

@@ -1,0 +1,61 @@
+<script lang="ts">
+  import t from '#texts/lesson-ending';
+  import { ENTRY_LOOKS } from '../../drawing';
+  import ExerciseTask from '../../features/lesson/ExerciseTask.svelte';
+  import InvitationText from '../../features/lesson/InvitationText.svelte';
+  import Takeaway from '../../features/lesson/Takeaway.svelte';
+  import type { StoryButton } from '../../features/story/story-entry';
+  import { getRunContext } from '../../run/context';
+  import { getUiContext } from '../../ui/context';
+  import SideColumn from '../SideColumn.svelte';
+  import LessonHead from './LessonHead.svelte';
+  import type { ScreenProps } from './screen-props';
+
+  /** A lesson or a scenario as its author wrote it, up to its takeaway. */
+  const { run, inspector, ending, exercise }: ScreenProps = $props();
+  const { session } = getRunContext();
+  const { dialogs } = getUiContext();
+  const isAtTakeaway = $derived(ending.part === 'takeaway');
+  /** The notice of a loss would compete with the request for the next command. */
+  const stillInvites = $derived(run.invitations.some(({ frame }) => frame >= session.index));
+
+  const back: StoryButton | undefined = $derived(
+    isAtTakeaway
+      ? { label: t().backButton, perform: run.hasTryIt ? ending.openTryIt : ending.openLastStep }
+      : undefined,
+  );
+  const next: StoryButton | undefined = $derived.by(() => {
+    const primary = (label: string, perform: () => void) => ({ label, perform, isPrimary: true });
+    if (isAtTakeaway) {
+      const unsolved = ending.exercises.find(({ solvedBy }) => solvedBy === null);
+      if (unsolved !== undefined)
+        return primary(t().exerciseButton(unsolved.number), () => {
+          dialogs.open({ kind: 'exercise', exerciseId: unsolved.id });
+        });
+      return run.conclusion?.hasChallenge === true
+        ? primary(t().challengeButton, ending.startChallenge)
+        : primary(ending.leaveLabel, ending.leave);
+    }
+    if (!ending.atLastStep) return undefined;
+    if (run.hasTryIt) return primary(t().tryIt, ending.openTryIt);
+    return run.conclusion === null ? undefined : primary(t().nextButton, ending.openTakeaway);
+  });
+</script>
+
+{#snippet takeaway()}<Takeaway {ending} />{/snippet}
+
+<SideColumn
+  {run}
+  {inspector}
+  {back}
+  {next}
+  entry={isAtTakeaway ? { look: ENTRY_LOOKS.takeaway, body: takeaway } : undefined}
+  links={ending.links}
+  alerts={stillInvites ? 'invariants' : 'all'}
+>
+  {#snippet head()}<LessonHead {run} />{/snippet}
+  {#snippet request()}
+    {#if exercise.task !== null}<ExerciseTask task={exercise.task} onstop={exercise.stop} />
+    {:else if ending.invitation !== undefined}<InvitationText invitation={ending.invitation} />{/if}
+  {/snippet}
+</SideColumn>

@@ -1,0 +1,45 @@
+<script lang="ts">
+  import t from '#texts/lesson-ending';
+  import { ENTRY_LOOKS } from '../../drawing';
+  import { editing } from '../../features/editor/editing.svelte';
+  import StepCaption from '../../features/story/StepCaption.svelte';
+  import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
+  import { compact } from '../../ui/compact';
+  import { tryPanel } from '../chunks';
+  import SideColumn from '../SideColumn.svelte';
+  import LessonHead from './LessonHead.svelte';
+  import type { ScreenProps } from './screen-props';
+
+  /** One position of a lesson's Try it. */
+  const { run, inspector, ending }: ScreenProps = $props();
+  const isEditing = $derived(editing.lessonOf(run) !== null);
+</script>
+
+{#snippet body()}
+  <ChunkOutlet chunk={tryPanel}>
+    {#snippet children({ default: TryPanel })}
+      <TryPanel
+        tryIt={run.tryIt!}
+        isCompact
+        takesFocus={!isEditing}
+        isBrief={(compact.current || isEditing) && !inspector.isOpen}
+      >
+        <StepCaption {run} />
+      </TryPanel>
+    {/snippet}
+  </ChunkOutlet>
+{/snippet}
+
+<SideColumn
+  {run}
+  {inspector}
+  entry={{ look: ENTRY_LOOKS.tryIt, body }}
+  links={ending.links}
+  alerts="invariants"
+  back={{ label: t().backButton, perform: ending.openLastStep }}
+  next={run.tryIt!.hasConclusion
+    ? { label: t().nextButton, isPrimary: true, perform: ending.openTakeaway }
+    : undefined}
+>
+  {#snippet head()}<LessonHead {run} />{/snippet}
+</SideColumn>
