@@ -1,8 +1,9 @@
 import { violationsInBothThemes } from './axe';
+import { boxOf } from './box-of';
 import { openMenuOf } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
-test('a fault follows the pointer, and the run follows the fault', async ({ simulator, page }) => {
+test('a fault follows the pointer, and the run follows the fault @rest', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox');
   await simulator.press('5');
@@ -24,12 +25,16 @@ test('a fault follows the pointer, and the run follows the fault', async ({ simu
   async function dragLeft(): Promise<void> {
     await bar.hover({ force: true });
     await page.mouse.down();
-    await page.mouse.move(330, 750, { steps: 10 });
+    const chapters = () => timeline.getByRole('list').innerHTML();
+    const [x, y] = [(await xOf('.fault')) - 20, (await boxOf(bar)).y];
+    await page.mouse.move(x + 40, y, { steps: 3 });
+    const held = await chapters();
+    await page.mouse.move(x, y, { steps: 10 });
     await expect(bar).not.toHaveAttribute('aria-valuetext', before);
     await simulator.idle();
-    expect(await xOf('.fault')).toBeLessThanOrEqual(335);
+    expect(await chapters()).toBe(held);
     await expect
-      .poll(async () => Math.abs((await xOf('.crashed')) - (await xOf('.fault .bar'))))
+      .poll(async () => Math.abs((await xOf('[aria-label*="crashed"]')) - (await xOf('.fault .bar'))))
       .toBeLessThan(20);
   }
 
@@ -40,11 +45,11 @@ test('a fault follows the pointer, and the run follows the fault', async ({ simu
   await expect(simulator.title).not.toContainText('Branch');
 
   await dragLeft();
-  const released = await xOf('.fault .bar');
+  const released = (await bar.getAttribute('aria-valuetext')) ?? '';
   await page.mouse.up();
   await expect(simulator.title).toContainText('Branch 1');
   await simulator.idle();
-  expect(await xOf('.fault .bar')).toBeCloseTo(released, 0);
+  await expect(bar).toHaveAttribute('aria-valuetext', released);
   expect(await violationsInBothThemes(page, { within: '[data-timeline]' })).toEqual([]);
   await simulator.press('Control+z');
   await expect(bar).toHaveAttribute('aria-valuetext', before);

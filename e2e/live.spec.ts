@@ -20,7 +20,7 @@ async function goLive(simulator: SimulatorPage): Promise<void> {
   await simulator.press('End');
   await simulator.press('5');
   await page.getByRole('button', { name: 'Play (Space)' }).click();
-  await expect(page.getByTestId('live')).toHaveText('Live');
+  await expect(page.getByTestId('pace')).toHaveText(/live$/);
 }
 
 test('two clicks crash the leader of a live cluster, and the failover survives a reload @rest', async ({
@@ -39,9 +39,9 @@ test('two clicks crash the leader of a live cluster, and the failover survives a
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await expect(button('Replay')).toBeVisible();
   await expect(simulator.captionText).toContainText('Broker 2 is elected leader');
-  await expect(page.getByTestId('timeline-step').filter({ hasText: 'is elected' })).toBeVisible();
+  await expect(page.getByTestId('chapter').and(page.getByLabel('is elected'))).toBeVisible();
   await button('Continue').click();
-  await expect(page.getByTestId('live')).toHaveText('Live');
+  await expect(page.getByTestId('pace')).toHaveText(/live$/);
   await expect(simulator.title).toHaveText(RUN.title);
 
   const shown = await simulator.frame();
@@ -52,7 +52,8 @@ test('two clicks crash the leader of a live cluster, and the failover survives a
   expect(await simulator.frame()).toBeGreaterThanOrEqual(shown);
 
   await simulator.press('Home');
+  await button('Speed and frames').click();
   await page.getByRole('button', { name: 'Go live' }).click();
-  await expect(page.getByTestId('live')).toHaveText('Live');
+  await expect(page.getByTestId('pace')).toHaveText(/live$/);
   await expect.poll(() => simulator.frame()).toBeGreaterThan(shown);
 });

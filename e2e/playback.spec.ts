@@ -1,7 +1,7 @@
 import { expectAtRest, watchScheduling, work } from './scheduling';
 import { expect, test } from './simulator-page';
 
-test('playback follows the speed list, and a paused page does no work', async ({
+test('playback follows the speed menu, and a paused page does no work', async ({
   simulator,
   page,
 }) => {
@@ -19,15 +19,15 @@ test('playback follows the speed list, and a paused page does no work', async ({
     await expectAtRest(page);
   });
 
-  await test.step('the speed list follows the keys', async () => {
+  await test.step('the speed menu follows the keys', async () => {
     await simulator.open('#/kafka/slow-follower/0');
-    const speed = page.locator('[data-timeline]').getByLabel('Speed');
     await simulator.press('3');
-    await expect(speed).toHaveValue('3');
-    await speed.selectOption({ label: '0.5×' });
+    await page.getByRole('button', { name: 'Speed and frames' }).click();
+    await expect(page.getByRole('button', { name: '2×', pressed: true })).toBeVisible();
+    await page.getByRole('button', { name: '0.5×' }).click();
     await page.getByRole('button', { name: 'Play (Space)' }).click();
     await expect(page.getByTestId('pace')).toHaveText(/slow motion|fast-forward/);
     await page.getByRole('button', { name: 'Pause (Space)' }).click();
-    await expect(page.getByTestId('pace')).toBeEmpty();
+    await expect(page.getByTestId('pace')).toHaveText('0.5× paused');
   });
 });

@@ -44,7 +44,7 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
     await page.getByRole('button', { name: 'Close the inspector' }).click();
   });
 
-  await test.step('the timeline’s bands and the way to the sandbox are in view', async () => {
+  await test.step('the timeline and the way to the sandbox are in view', async () => {
     await simulator.open('#/kafka/follower-leaves-the-isr/14');
     await expect(page.getByRole('button', { name: 'Play (Space)' })).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole('slider')).toBeInViewport({ ratio: 0.5 });

@@ -38,7 +38,7 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
     await expect(score(/^Lost 0$/)).toBeVisible();
     await button('Keep playing').click();
     await expect(debrief).toBeHidden();
-    await expect(page.getByTestId('live')).toHaveText('Live');
+    await expect(page.getByTestId('pace')).toHaveText(/live$/);
     await button('Pause (Space)').click();
     await simulator.idle();
     const goals = '[data-testid="goals"] :is(.chip, [aria-label^="All goals"])';

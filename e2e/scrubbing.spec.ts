@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { openMenuOf } from './sandbox-controls';
-import { expect, test } from './simulator-page';
+import { expect, test, type SimulatorPage } from './simulator-page';
 
 const boxOf = (part: Locator) =>
   part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
@@ -37,7 +37,7 @@ for (const id of ['follower-leaves-the-isr', 'leader-failover', 'deposed-leader-
   });
 }
 
-test('the home page’s marks and keys lead to the moments of its story @rest', async ({
+test('the home page’s chapters and keys lead to the moments of its story @rest', async ({
   simulator,
   page,
 }) => {
@@ -45,14 +45,15 @@ test('the home page’s marks and keys lead to the moments of its story @rest', 
   const section = page.getByTestId('one-minute');
   const caption = page.getByTestId('one-minute-caption');
   await section.getByRole('slider').scrollIntoViewIfNeeded();
-  for (const [mark, words] of [
-    ['highWatermark', /advances the high watermark/],
-    ['isrShrank', /controller removes/],
-    ['isrGrew', /controller adds/],
-    ['controllerRefused', /controller rejects/],
+  for (const [name, words] of [
+    ['Commit', /advances the high watermark/],
+    ['ISR shrinks', /controller removes/],
+    ['ISR expands', /controller adds/],
+    ['Rejection', /controller rejects/],
   ] as const) {
-    const { x, y } = await boxOf(section.locator(`[data-timeline] [data-mark="${mark}"]`).first());
-    await page.mouse.click(x + 4, y + 4);
+    await section.getByRole('slider').press('End');
+    const { right, y } = await boxOf(section.getByRole('listitem', { name, exact: true }));
+    await page.mouse.click(right - 4, y + 10);
     await expect(caption).toHaveText(words);
   }
   await page.keyboard.press('Home');
@@ -62,18 +63,21 @@ test('the home page’s marks and keys lead to the moments of its story @rest', 
   await expect(page.getByTestId('resume')).toHaveCount(0);
 });
 
-test('a Try it zooms in until a fetch can be dragged @rest', async ({ simulator, page }) => {
+test('a fetch in a Try it can be dragged @rest', async ({ simulator, page }) => {
   await simulator.open('#/kafka/follower-leaves-the-isr/try');
-  await simulator.timeline.press('Home');
-  const zoomIn = page.getByRole('button', { name: 'Zoom in' });
-  while (await zoomIn.isEnabled()) await zoomIn.click();
-  await expect(page.getByTestId('zoom-span')).toHaveText('8 ms');
-  const fetch = page.locator('g:has(> [data-testid="fetch"])').first();
-  const places = await dragAcross(page, 40, () => fetch.getAttribute('transform'));
+  const fetches = simulator.stage.locator('g:has(> [data-testid="fetch"])');
+  const places = await dragAcross(page, 100, async () => {
+    await simulator.idle();
+    return fetches.evaluateAll((all) => all[0]?.getAttribute('transform'));
+  });
   expect(new Set(places).size).toBeGreaterThan(8);
-  await page.getByRole('button', { name: 'Show the whole run' }).click();
-  await expect(page.getByTestId('zoom-span')).toBeEmpty();
 });
+
+/** Opens lesson 4, and returns the box of the chapter in which the lag grows for 6 s. */
+async function openWait(simulator: SimulatorPage): Promise<DOMRect> {
+  await simulator.open('#/kafka/follower-leaves-the-isr/35');
+  return await boxOf(simulator.page.getByRole('listitem', { name: 'The lag grows' }));
+}
 
 test('a figure and an embed are dragged through their own step @rest', async ({
   simulator,
@@ -104,8 +108,7 @@ test('a finger drags a lesson and leaves it within a wait, without a request for
   browserName,
 }) => {
   test.skip(browserName !== 'chromium', 'only Chromium’s protocol can drag by touch');
-  await simulator.open('#/kafka/follower-leaves-the-isr/0');
-  const { x, y, width } = await boxOf(page.getByTestId('fast-forward'));
+  const { x, y, width } = await openWait(simulator);
   await page.evaluate(
     () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))),
   );
@@ -118,7 +121,7 @@ test('a finger drags a lesson and leaves it within a wait, without a request for
   for (const [type, share] of [
     ['touchStart', 2],
     ['touchMove', 1],
-    ['touchMove', 0.5],
+    ['touchMove', 0.8],
   ] as const)
     await touch.send('Input.dispatchTouchEvent', {
       type,
@@ -129,13 +132,12 @@ test('a finger drags a lesson and leaves it within a wait, without a request for
   await expect(page.getByTestId('lag')).toContainText(/Lagging for [45]/);
 });
 
-test('Why and Share leave the picture in a wait, and a fault that begins there has no grip outside the zoom', async ({
+test('Why and Share leave the picture in a wait, and a fault begins there', async ({
   simulator,
   page,
 }) => {
-  await simulator.open('#/kafka/follower-leaves-the-isr/0');
-  const { x, y, width } = await boxOf(page.getByTestId('fast-forward'));
-  await page.mouse.click(x + 0.3 * width, y + 30);
+  const { x, y, width } = await openWait(simulator);
+  await page.mouse.click(x + 0.55 * width, y + 30);
   const clock = page.getByTestId('clock');
   await expect(clock).toHaveText(/^3\./);
   await page.getByRole('button', { name: 'Share' }).click();
@@ -150,12 +152,8 @@ test('Why and Share leave the picture in a wait, and a fault that begins there h
     .getByRole('menuitem', { name: /^Crash/ })
     .first()
     .click();
+  await page.getByRole('button', { name: 'Brokers and faults' }).click();
   const bar = page.getByTestId('fault-bar').last();
   await expect(bar.locator('.whole')).toHaveAttribute('aria-valuenow', /^3\./);
   await expect(clock).toHaveText(/^([7-9]|\d\d)\./);
-  for (let count = 0; count < 2; count += 1)
-    await page.getByRole('button', { name: 'Zoom in' }).click();
-  await simulator.timeline.press('End');
-  await expect(bar.locator('.whole')).toBeVisible();
-  await expect(bar.locator('.start')).toHaveCount(0);
 });

@@ -90,7 +90,7 @@ export class SimulatorPage {
   }
 
   get timeline(): Locator {
-    return this.page.locator('.tracks').getByRole('slider');
+    return this.page.locator('.tracks > [role="slider"]');
   }
 
   /** The stage's elements and texts, for comparing pictures. Attributes are sorted, since their order depends on earlier frames. */
@@ -105,7 +105,7 @@ export class SimulatorPage {
 
   /** Number of the frame at the playhead. */
   async frame(): Promise<number> {
-    return Number(await this.page.locator('.tracks [role="slider"]').getAttribute('aria-valuenow'));
+    return Number(await this.timeline.getAttribute('aria-valuenow'));
   }
 
   /** Shows a panel of the inspector, which it opens first if necessary. */

@@ -68,7 +68,6 @@ export function installTools() {
     target.setPointerCapture = () => undefined;
     const mouse = { isPrimary: true, pointerId: 7, pointerType: 'mouse', bubbles: true };
     return (type, fraction) => {
-      // Use the bands, because above and below them the pointer snaps to marks.
       const position = { clientX: left + 2 + fraction * (width - 4), clientY: top + 40 };
       target.dispatchEvent(new PointerEvent(type, { ...position, ...mouse }));
     };

@@ -49,10 +49,10 @@ async function play(page, playMs) {
       .getAttribute('aria-valuenow');
     return { cpuMs: 1_000 * metrics.find(({ name }) => name === 'ThreadTime').value, frame };
   };
-  const goLive = page.getByRole('button', { name: 'Go live' });
-  const playButton = page.getByRole('button', { name: 'Play (Space)' });
-  await ((await goLive.isVisible()) ? goLive : playButton).click();
-  await page.getByRole('button', { name: 'Live', exact: true }).waitFor();
+  await page.getByRole('button', { name: 'Speed and frames' }).click();
+  await page.getByRole('button', { name: 'Go live' }).click();
+  await page.keyboard.press('Escape');
+  await page.getByTestId('pace').getByText(/live$/).waitFor();
   const before = await read();
   const paints = await page.evaluate(async (ms) => {
     const end = performance.now() + ms;

@@ -94,6 +94,7 @@ test('in a challenge, a broker’s record opens that broker’s menu', async () 
 test('the timeline hides the steps after the start of a challenge, which may solve it', async () => {
   const timeline = () => textOf(defined(document.querySelector<HTMLElement>('[data-timeline]')));
   await open('#/kafka/unclean-leader-election/0');
+  await click(button('Brokers and faults'));
   await press('End');
   await choose(/^Try it/);
   await choose(/^Next/);

@@ -71,14 +71,6 @@ test.each(['stage', 'sentence', 'timeline', 'panel', 'stage,panel'])(
   },
 );
 
-test('an embed without questions shows the whole run', async () => {
-  await embed('&frame=0');
-  await expect
-    .poll(() => textOf(document.querySelector('[data-timeline]')))
-    .toContain('out of sync');
-  await expectAbsent('timeline-hidden');
-});
-
 test('an embed has Back and Next, and counts its steps', async () => {
   await embed('', '#/kafka/one-crash-many-partitions');
   await click(await button(/Next/));

@@ -43,5 +43,6 @@ test('a fault is moved, resized and deleted without dragging', async () => {
 
 test('a Try it shows its fault, which cannot be edited @full', async () => {
   await open('#/kafka/follower-leaves-the-isr/try');
+  await click(button('Brokers and faults'));
   expect((await find('fault-bar')).getAttribute('role')).toBe('img');
 });

@@ -330,9 +330,8 @@ test('failing the larger of two zones by keyboard loses the quorum @full', async
   await pressOn(menuItem(/^Fail the whole zone/), 'Enter');
   await expectText('controller-card', 'No quorum');
   await expectText('controller-card', '1 of 3 voters up');
-  const timeline = await find('timeline-area');
-  await expectText(timeline, 'Fail zone east');
-  expect(within(timeline).queryByText(/Crash/)).toBeNull();
+  await expectText('fault-bar', 'Fail zone east');
+  expect(within(await find('timeline-area')).queryByText(/^Crash broker/)).toBeNull();
 });
 
 test('the records of a crashed broker are neither solid nor hatched, also when they are the subject', async () => {

@@ -178,7 +178,6 @@ test('the inspector and the detail level stay as the user left them @full', asyn
   await reload();
   await find('why');
   await expectText('stage', '(ELR)');
-  await find('timeline-watermark');
   await click(button('Close the inspector'));
   await reload();
   await expectAbsent('inspector');
@@ -211,7 +210,7 @@ test('a lost record’s notice opens its debrief, which finds the causes', async
   expect((await find('debrief')).querySelector('details')).not.toHaveAttribute('open');
 });
 
-test('only in Internals, a violated invariant leads to its frame, from the caption and from the timeline', async () => {
+test('only in Internals, a violated invariant leads to its frame', async () => {
   await open('#/minikafka/acked-and-lost');
   await press('End');
   await tab('Why');
@@ -221,12 +220,6 @@ test('only in Internals, a violated invariant leads to its frame, from the capti
   await expectText('invariants', /MiniKafka is a simplified model.*have been lost/);
   await click(button(/^Go to frame/, 'inspector'));
   await expectText('caption', 'Invariant violated: ');
-
-  await open('#/kafka/two-truncation-rounds/76');
-  const violation = await button(/^Frame \d+ violates/, 'timeline-area');
-  const at = Number(/\d+/.exec(violation.getAttribute('aria-label') ?? '')?.[0]);
-  await click(violation);
-  expect(frame()).toBe(at);
 });
 
 test('Why gives the reason behind a step, and is not offered where it has none', async () => {

@@ -75,26 +75,3 @@ test.each([
     [...legend.querySelectorAll('li')].map((item) => item.querySelector('svg > *') !== null);
   await expect.poll(isDrawn).toEqual(Array(count).fill(true));
 });
-
-test('in a run with more frames than pixels, timeline and stage name the same numbers @full', async () => {
-  const { modelId, config, command: commandAt } = MINIKAFKA_LOAD;
-  const commands = Array.from({ length: 8_000 }, (_, index) => commandAt(index));
-  localStorage.setItem('isrscope.detail', 'internals');
-  await open('#/library');
-  await upload(
-    field('Open a file'),
-    'long.json',
-    JSON.stringify({ title: 'Long', modelId, config, commands }),
-  );
-  await expectText('title', /^Long$/);
-  await idle();
-  await open(location.hash.replace(/\d+$/, '4000'));
-  // A whole round of requests and fetches: the high watermark moves once.
-  for (let step = 0; step < 12; step += 1) {
-    await press('ArrowLeft');
-    const offset = textOf(await find('timeline-watermark')).replace('HW ', '');
-    expect(await find('high-watermark')).toHaveAccessibleName(
-      new RegExp(`^High watermark ${offset}:`),
-    );
-  }
-});

@@ -74,17 +74,6 @@ test('an open prediction leaves what comes blank', async () => {
   await expectText(WORDS, 'AlterPartition');
 });
 
-test('the timeline shows the ISR’s future once the question about it is answered', async () => {
-  await open(`#/kafka/slow-follower/gives%20up${VIEW}`);
-  const marks = async () =>
-    within(await byRole('group', 'Tracks')).getAllByRole('img', { name: /^Broker 3/ }).length;
-  const whileAsked = await marks();
-  await click(button(/^Next/, 'caption'));
-  await click(button('{1, 2}', 'caption'));
-  await expectAbsent('timeline-hidden');
-  expect(await marks()).toBeGreaterThan(whileAsked);
-});
-
 test('a model without messages shows its events', async () => {
   await open(`#/minikafka/shrink-recover-fence/10${VIEW}`);
   await expectText('space-time', 'there are no messages to draw');

@@ -28,6 +28,7 @@ const playhead = (run: Element) =>
 const drawing = (run: Element) => run.querySelector('svg.stage')?.innerHTML;
 
 async function stepTo(run: Element, frame: number): Promise<void> {
+  await click(button('Speed and frames', run));
   for (let next = 1; next <= frame; next += 1) {
     await click(button(/^Next frame/, run));
     await expect.poll(() => playhead(run)).toBe(next);

@@ -62,7 +62,7 @@
     <RunPicture {ending} {exercise} />
   </section>
   <section class="timeline" aria-label={t().timeline} data-testid="timeline-area">
-    <RunTimeline editsFaults phone={compact.current} />
+    <RunTimeline editsFaults thin={compact.current} />
   </section>
   <div class="side" class:sheet={inspector.isOpen || editedLesson !== null}>
     {#if editedLesson !== null}

@@ -132,7 +132,8 @@
     >
       <div
         class="bar"
-        class:open={bar.toMs === null}
+        class:open={bar.toMs === null || !isShown(bar.toFrame ?? Infinity)}
+        class:begun={!isShown(bar.fromFrame)}
         style:left="{from - left}px"
         style:width="{to - from}px"
       ></div>
@@ -179,7 +180,13 @@
   }
   .open {
     border-right-style: dotted;
-    border-radius: var(--radius-l) 0 0 var(--radius-l);
+    border-start-end-radius: 0;
+    border-end-end-radius: 0;
+  }
+  .begun {
+    border-left-style: dotted;
+    border-start-start-radius: 0;
+    border-end-start-radius: 0;
   }
   .label {
     position: absolute;
