@@ -4,6 +4,7 @@ import { scenarios } from '#content/catalogue';
 import { defined } from '#core/testing/defined';
 import { openTab } from '#worker/testing/worlds';
 import { RELEASE_0_4 as release, RELEASES_SINCE_0_4, type ReleasedPosition } from './release';
+import { tryItOf } from '#worker/protocol/run-kind';
 
 const { places } = release.expected;
 
@@ -15,7 +16,7 @@ async function expectPosition(
   const opened = await tab.ask(defined(requestOf(readRoute(hash).route)));
   expect(opened).not.toHaveProperty('warning');
   expect(opened).toMatchObject({ frame: released.frame, run: { frames: released.frames } });
-  const tryIt = defined(opened.run.tryIt);
+  const tryIt = defined(tryItOf(opened.run));
   const { value, option, result } = tryIt;
   expect({ value, option, outcome: result.outcome }).toEqual(released.tryIt);
   return tryIt;

@@ -17,6 +17,7 @@ import { endState } from './end-state';
 import { restoreDatabases } from './release';
 import { RELEASE_0_6 as release, type ReleasedLesson, type ReleasedTry } from './release-0-6';
 import { expectWrittenWhole } from './upgraded';
+import { tryItOf } from '#worker/protocol/run-kind';
 
 const { expected } = release;
 const LESSONS = [expected.lesson, ...expected.moreLessons];
@@ -26,7 +27,7 @@ const asInJson = (text: string) => JSON.stringify(text).slice(1, -1);
 
 async function expectTry(tab: Tab, link: string, released: ReleasedTry['tryIt']) {
   const opened = await openLink(tab, link);
-  const { value, option, result } = defined(opened.run.tryIt);
+  const { value, option, result } = defined(tryItOf(opened.run));
   expect({ value, option, outcome: result.outcome }).toEqual(released);
   return opened;
 }

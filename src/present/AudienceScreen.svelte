@@ -62,10 +62,11 @@
   const { slide } = $derived(presentation);
   const showsOnlySlide = $derived(slide !== null && notes === null);
   const answered = $derived(notes === null ? navigation.answered : null);
-  const isTryIt = $derived(slide === null && (session.run?.tryIt ?? null) !== null);
+  const isTryIt = $derived(slide === null && session.run?.kind === 'tryIt');
   const lead = $derived.by(() => {
     if (presentation.whatIf !== null) {
-      if (!words.startsWith(session.run?.whatIf?.question ?? '')) return presentation.whatIf;
+      if (session.run?.kind === 'whatIf' && !words.startsWith(session.run.whatIf.question))
+        return presentation.whatIf;
       return presentation.seenSteps.length > 0 ? (session.run?.title ?? '') : '';
     }
     if (isTryIt) return null;
@@ -122,7 +123,8 @@
     const room = presentation.link.room ?? '';
     if (presentation.link.connected && focusPresenter(room)) return;
     // Until the first run is open, the URL is still the playlist's page. The window follows this one anyway.
-    const hash = run === null || run.whatIf ? '' : frameHash(run, session.index, diagram.display);
+    const hash =
+      run === null || run.kind === 'whatIf' ? '' : frameHash(run, session.index, diagram.display);
     const canLink = canLinkWindows();
     if (!refused && canLink && openPresenter(room, hash)) return;
     if (refused) presentation.notes = !presentation.notes;

@@ -5,6 +5,7 @@
   import TryPanel from '#app/features/try-it/TryPanel.svelte';
   import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
   import PresentationStage from './PresentationStage.svelte';
+  import { tryItOf } from '#worker/protocol/run-kind';
 
   /** The stage, and beside it the chart of a Try it, both at the scale of the whole screen. */
   const {
@@ -13,7 +14,7 @@
     ...stage
   }: Omit<ComponentProps<typeof PresentationStage>, 'scale'> = $props();
   const { session } = getRunContext();
-  const tryIt = $derived(session.run?.tryIt ?? null);
+  const tryIt = $derived(tryItOf(session.run));
   let size = $state.raw<{ width: number; height: number }>(PROJECTOR_STAGE);
   const scale = $derived(presentationScale({ ...size, phone }));
 </script>

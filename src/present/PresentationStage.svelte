@@ -16,6 +16,7 @@
   import type { Presentation } from './presentation.svelte';
   import { observeSize } from '#app/ui/observe-size';
   import { getRunContext } from '#app/run/context';
+  import { isOwn } from '#worker/protocol/run-kind';
 
   /** The stage of a presentation: the whole of it or one broker, with the laser's dot. */
   const {
@@ -48,7 +49,7 @@
   /** Beside a chart, the usual rows would make the type too small for a room. */
   const keepsScale = $derived(
     (!phone || isSplit || (session.run?.config.brokers.length ?? 0) > PHONE_BROKERS_MAX) &&
-      (session.run?.tryIt ?? null) !== null &&
+      session.run?.kind === 'tryIt' &&
       moment?.frame.cluster === undefined,
   );
   const contents = $derived(
@@ -56,9 +57,7 @@
   );
   /** A speaker's own run can be changed in front of the audience, unless it is a part of a talk. */
   const controls = $derived(
-    session.run?.isOwn === true &&
-      !session.run.whatIf &&
-      presentation.navigation.state().following === null
+    isOwn(session.run) && presentation.navigation.state().following === null
       ? stageControls(context, layer, phone)
       : undefined,
   );

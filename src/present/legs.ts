@@ -13,7 +13,9 @@ const UNPACED_MS = 5_000;
 /** Only a run whose steps no author has paced has a limit. */
 export function longestMovementMs(run: RunInfo | null, catalogue: Catalogue | null): number {
   const isPaced =
-    !run?.whatIf && !run?.tryIt && !catalogue?.unlisted.some(({ id }) => id === run?.scenarioId);
+    run?.kind !== 'whatIf' &&
+    run?.kind !== 'tryIt' &&
+    !catalogue?.unlisted.some(({ id }) => id === run?.scenarioId);
   return isPaced ? Infinity : UNPACED_MS;
 }
 

@@ -2,6 +2,7 @@ import { untrack } from 'svelte';
 import { chosen } from '#i18n/texts';
 import { readTryPosition, TRY_LABEL } from '#input/try-position';
 import type { RunInfo } from '#worker/protocol/index';
+import { tryItOf } from '#worker/protocol/run-kind';
 import type { Session } from '#app/run/session.svelte.ts';
 import { tryStopsOf, type TryStop } from './try-stops';
 
@@ -41,7 +42,7 @@ export class Lookahead {
   /** Computes the whole chart of a lesson's Try it. */
   tryStopsOf(scenarioId: string): Promise<readonly TryStop[]> {
     return remembered(this.stops, scenarioId, async () => {
-      const { tryIt } = await this.runOf({ scenarioId, beat: TRY_LABEL });
+      const tryIt = tryItOf(await this.runOf({ scenarioId, beat: TRY_LABEL }));
       while (tryIt !== null && !this.hasEnded) {
         const { chart } = await this.session.request({
           type: 'tryChart',

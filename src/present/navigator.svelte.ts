@@ -14,6 +14,7 @@ import { TRY_LABEL, tryLabel } from '#input/try-position';
 import type { FrameIndex } from '#core/ids';
 import { reachedStep } from '#engine/reached-step';
 import type { QuestionInfo } from '#worker/protocol/index';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import { firstSentence } from '#i18n/words';
 import { withUnitsJoined } from '#app/drawing/layout';
 import { scenarioOf } from '#app/run/scenario-of';
@@ -47,7 +48,7 @@ export class PresentationNavigator {
   private position = $state.raw<PlaylistPosition | null>(null);
   /** A what-if is presented like a run by itself, while the playlist waits. */
   private readonly following: PlaylistPosition | null = $derived.by(() =>
-    this.context.session.run?.whatIf ? null : this.position,
+    this.context.session.run?.kind === 'whatIf' ? null : this.position,
   );
   private asked = $state.raw<readonly string[]>([]);
   /** Runs that are being opened: what is pressed meanwhile comes after them. */
@@ -86,18 +87,19 @@ export class PresentationNavigator {
   /** The slide that follows the last step of a lesson or a what-if. A playlist has its own summary instead. */
   private readonly takeaway: PlaylistSlide | null = $derived.by(() => {
     const { run } = this.context.session;
-    if (run?.whatIf) {
+    if (run?.kind === 'whatIf') {
       const { outcome, causes } = run.whatIf;
       const heading = withUnitsJoined(firstSentence(outcome));
       return { slide: 'summary', heading, text: withUnitsJoined(causes.join('\n')), note: '' };
     }
-    if (this.following !== null || run?.isOwn !== false || run.conclusion === null) return null;
+    if (this.following !== null || run === null || isOwn(run) || run.conclusion === null)
+      return null;
     return { slide: 'summary', heading: t().takeaway, text: run.conclusion.takeaway, note: '' };
   });
   /** A lesson's Try it comes last, so that it is on screen for the audience's questions. */
   private readonly endsWithTryIt: boolean = $derived.by(() => {
     const { run } = this.context.session;
-    return run?.isOwn === false && run.tryIt === null && run.hasTryIt;
+    return run?.kind === 'scenario' && run.hasTryIt;
   });
   /** The slide that takes the place of the stage. */
   readonly slide: PlaylistSlide | null = $derived.by(() => {
@@ -128,7 +130,7 @@ export class PresentationNavigator {
   readonly steps: readonly AgendaStep[] = $derived.by(() => {
     const { run, catalogue } = this.context.session;
     if (this.following !== null) return agendaOfPlaylist(this.following.playlist, catalogue);
-    const ending = { isWhatIf: Boolean(run?.whatIf), hasTryIt: this.endsWithTryIt };
+    const ending = { isWhatIf: run?.kind === 'whatIf', hasTryIt: this.endsWithTryIt };
     return [...agendaOfStops(this.stops), ...agendaOfEnding(this.takeaway, ending)];
   });
   /** The index of the current step. */
@@ -145,7 +147,7 @@ export class PresentationNavigator {
   /** The next step; null after the last one. */
   readonly nextStep: UpcomingStep | null = $derived.by(() => {
     const { run } = this.context.session;
-    if (this.isGuessing) return { name: t().tryResult, frame: run?.tryIt?.frame ?? 0 };
+    if (this.isGuessing) return { name: t().tryResult, frame: tryItOf(run)?.frame ?? 0 };
     if (this.choice !== null && this.next?.step)
       return { name: this.next.step.name, frame: this.next.frame };
     const at =
@@ -164,7 +166,7 @@ export class PresentationNavigator {
   readonly stepsAhead: readonly StepReference[] = $derived.by(() => {
     const { run } = this.context.session;
     if (this.position === null)
-      return run?.isOwn === false && run.hasTryIt
+      return run !== null && !isOwn(run) && run.hasTryIt
         ? [{ scenarioId: run.scenarioId ?? '', beat: TRY_LABEL }]
         : [];
     const steps = this.position.playlist.items.slice(this.position.item).filter(isStep);
@@ -235,10 +237,10 @@ export class PresentationNavigator {
     }
     if (direction === 1 && this.slide === null && this.isGuessing) {
       this.guessing = null;
-      this.movement.playTo(session.run?.tryIt?.frame ?? 0);
+      this.movement.playTo(tryItOf(session.run)?.frame ?? 0);
       return;
     }
-    if (this.slide !== null || !session.run?.tryIt) {
+    if (this.slide !== null || session.run?.kind !== 'tryIt') {
       this.goByStep(direction);
       return;
     }
@@ -253,7 +255,8 @@ export class PresentationNavigator {
 
   /** Where a press moves the Try it on screen; null if it leaves it, or there is none. */
   async tryStopFrom(direction: -1 | 1): Promise<TryStop | null> {
-    const { tryIt, scenarioId } = this.context.session.run ?? {};
+    const { run } = this.context.session;
+    const [tryIt, scenarioId] = [tryItOf(run), run?.scenarioId];
     if (!tryIt || !scenarioId || this.slide !== null) return null;
     if (direction === 1 && this.isGuessing) return null;
     return tryStopFrom(
@@ -354,14 +357,14 @@ export class PresentationNavigator {
     const { session } = this.context;
     const run = await this.lookahead.runOf({ scenarioId, beat: label }).catch(() => null);
     // A lesson without a Try it can have an ordinary step with that label.
-    if (!run?.tryIt) return session.open({ type: 'openScenario', scenarioId, at: label });
+    if (run?.kind !== 'tryIt') return session.open({ type: 'openScenario', scenarioId, at: label });
     this.guessing = run.runId;
     return session.open({ type: 'openRun', runId: run.runId, frame: 0 });
   }
 
   private leaveTryIt(): void {
     const { session } = this.context;
-    const { scenarioId, tryIt } = session.run ?? {};
+    const [tryIt, scenarioId] = [tryItOf(session.run), session.run?.scenarioId];
     if (!scenarioId || !tryIt) return;
     void this.hold(async () => {
       await session.open({ type: 'openScenario', scenarioId, at: tryIt.lastStep });

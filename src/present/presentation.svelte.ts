@@ -62,8 +62,7 @@ export class Presentation {
   /** The speaker notes: a what-if's answer, the playlist's note, or else the text of the slide or of the step. */
   readonly spoken: string = $derived.by(() => {
     const { session, caption, narrative } = this.context;
-    const { whatIf } = session.run ?? {};
-    if (whatIf) return whatIf.notes.join('\n');
+    if (session.run?.kind === 'whatIf') return session.run.whatIf.notes.join('\n');
     const text = this.slide?.text ?? (caption.step ?? narrative.reachedStep)?.text ?? '';
     return this.navigation.note || text || t().noNotes;
   });
@@ -75,7 +74,7 @@ export class Presentation {
   /** The question from the audience that is being answered, with its lesson if that was not on screen. */
   readonly whatIf: string | null = $derived.by(() => {
     const { run } = this.context.session;
-    if (!run?.whatIf) return null;
+    if (run?.kind !== 'whatIf') return null;
     const { question } = run.whatIf;
     return this.seenSteps.length === 0
       ? question
@@ -230,7 +229,7 @@ export class Presentation {
       const frame = Math.ceil(player.target);
       const { asking, concluded, guessing } = navigation.state();
       const movement = this.movement.state;
-      if (!run.whatIf)
+      if (run.kind !== 'whatIf')
         this.origin = {
           run: placeOfRun(run),
           frame,
@@ -448,9 +447,9 @@ export class Presentation {
       return;
     }
     player.stop();
-    const { scenarioId, runId, isOwn } = run;
+    const { scenarioId, runId, kind } = run;
     const request: OpeningRequest =
-      isOwn || scenarioId === null || runId.startsWith(`${scenarioId}@${TRY_LABEL}`)
+      kind !== 'scenario' || scenarioId === null
         ? { type: 'openRun', runId, frame, ignoresSize: true }
         : { type: 'openScenario', scenarioId, at: frame };
     await this.navigation.hold(() => session.open(request, { onshown }));
@@ -497,6 +496,6 @@ function joined(room: string): string {
   return room;
 }
 
-function placeOfRun({ runId, scenarioId, isOwn }: RunInfo): RunReference {
-  return { runId, scenarioId, isOwn };
+function placeOfRun({ runId, scenarioId, kind }: RunInfo): RunReference {
+  return { runId, scenarioId, kind };
 }

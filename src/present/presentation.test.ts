@@ -2,6 +2,7 @@ import { setTimeout as nextTask } from 'node:timers/promises';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { waitUntil } from '#testing/wait-until';
 import type { Request } from '#worker/protocol/index';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import { breaking, lesson } from '#worker/testing/lesson';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { Presentation } from './presentation.svelte';
@@ -114,9 +115,9 @@ test('what is pressed while a fault is tried comes after it, in its order', asyn
   presentation.ask({ fault: 'crash', target: 'cluster' });
   presentation.go(-1); // Back to the step.
   presentation.go(1); // The question of the next.
-  expect(context.session.run?.isOwn).toBe(false);
+  expect(isOwn(context.session.run)).toBe(false);
   await settled(presentation);
-  expect(context.session.run?.isOwn).toBe(false);
+  expect(isOwn(context.session.run)).toBe(false);
   expect(presentation.whatIf).toBeNull();
   expect(shows()).toEqual(['lesson', 'append', 'Who is in the ISR?']);
 });
@@ -126,7 +127,7 @@ test('what the other window shows waits for the run that is being opened', async
   const before = presentation.state();
   if (before === null) throw new Error('no state');
   slow.add('openScenario');
-  const other = { runId: 'elsewhere', scenarioId: breaking.id, isOwn: false };
+  const other = { runId: 'elsewhere', scenarioId: breaking.id, kind: 'scenario' as const };
   const first = presentation.follow({ ...before, run: other, frame: 0 });
   const second = presentation.follow(before);
   await first;
@@ -140,7 +141,7 @@ test('a state that cannot be followed is a failure, and the presentation goes on
   const before = presentation.state();
   if (before === null) throw new Error('no state');
   refused.add('openScenario');
-  const other = { runId: 'elsewhere', scenarioId: breaking.id, isOwn: false };
+  const other = { runId: 'elsewhere', scenarioId: breaking.id, kind: 'scenario' as const };
   await expect(presentation.follow({ ...before, run: other, frame: 0 })).rejects.toThrow('is gone');
   refused.clear();
   presentation.go(1);
@@ -275,8 +276,8 @@ test('a clicker moves a Try it through every region, and the presenter sees each
     await go(1);
     if (presentation.navigation.isGuessing) await go(1);
     expect(preview).toMatchObject({ caption: presentation.sentence });
-    regions.push(session.run?.tryIt?.result.region ?? []);
-    count ||= session.run?.tryIt?.regions.length ?? 0;
+    regions.push(tryItOf(session.run)?.result.region ?? []);
+    count ||= tryItOf(session.run)?.regions.length ?? 0;
   }
   expect(count).toBeGreaterThan(1);
   expect(new Set(regions.flat()).size).toBe(count);

@@ -1,6 +1,7 @@
 import { tryLabel } from '#input/try-position';
 import type { PlaylistSlide } from '#lessons/playlist';
 import type { QuestionInfo } from '#worker/protocol/index';
+import { tryItOf } from '#worker/protocol/run-kind';
 import { stageColumns } from '#app/drawing/layout';
 import type { Moment } from '#app/run/moment';
 import { Moments } from '#app/run/moments';
@@ -40,7 +41,7 @@ export async function previewOf(
   const at = stops.findIndex(({ asks, frame, step }) =>
     'frame' in next
       ? asks === null && frame === next.frame
-      : run?.tryIt !== null || step?.label === next.beat,
+      : tryItOf(run) !== null || step?.label === next.beat,
   );
   const step = stops[at];
   if (run === null || step === undefined) throw new Error('The next step does not exist.');

@@ -10,6 +10,7 @@ import {
   type PlaylistStep,
 } from '#lessons/playlist';
 import type { Catalogue, RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { stopsOf, stopsTo, type Stop } from './stops';
 
 export function itemOf(position: PlaylistPosition | null): PlaylistItem | null {
@@ -18,8 +19,8 @@ export function itemOf(position: PlaylistPosition | null): PlaylistItem | null {
 
 /** Whether a run is the one that an item shows: the scenario's own, or one of its Try it. */
 export function shows(run: RunInfo | null, item: PlaylistStep): boolean {
-  if (run === null || run.isOwn || run.scenarioId !== item.scenarioId) return false;
-  return (run.tryIt !== null) === (run.hasTryIt && item.beat === TRY_LABEL);
+  if (run === null || isOwn(run) || run.scenarioId !== item.scenarioId) return false;
+  return (run.kind === 'tryIt') === (run.hasTryIt && item.beat === TRY_LABEL);
 }
 
 /** The index that a press leads to. Without a choice, all consequences play in turn. Going back returns to their decision. */

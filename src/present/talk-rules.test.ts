@@ -40,16 +40,17 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
     const { run, moment, position } = session;
     if (presentation.slide !== null || run === null || moment === null) continue;
     const where = `${run.runId} at ${position}`;
-    const size = run.tryIt
-      ? { width: 691, height: 720 * TRY_STAGE_SHARE, keepsScale: true }
-      : PROJECTOR_STAGE;
+    const size =
+      run.kind === 'tryIt'
+        ? { width: 691, height: 720 * TRY_STAGE_SHARE, keepsScale: true }
+        : PROJECTOR_STAGE;
     const layout = stageLayout({
       ...size,
       scale: presentationScale(PROJECTOR_STAGE),
       ...contentsOf(moment.frame, []),
     });
     expect(layout.hasCards, where).toBe(true);
-    if (run.tryIt !== null) {
+    if (run.kind === 'tryIt') {
       expect(navigation.isGuessing, where).toBe(!wasGuessing);
       expect(presentation.sentence.includes(run.tryIt.result.headline), where).toBe(wasGuessing);
       if (wasGuessing) expect(pictures[0]?.position, where).toBeLessThan(position);

@@ -6,7 +6,7 @@ import type { Revision, WindowMessage, WindowRole, PresentationState } from './w
 
 const START: PresentationState = {
   presentationId: '',
-  run: { runId: 'a', scenarioId: 'a', isOwn: false },
+  run: { runId: 'a', scenarioId: 'a', kind: 'scenario' as const },
   frame: 3,
   movement: null,
   guessing: null,

@@ -1,3 +1,4 @@
+import type { RunKind } from '#worker/protocol/index';
 import type { PlaylistPosition } from '#lessons/playlist';
 import type { FrameIndex } from '#core/ids';
 import type { Language } from '#i18n/languages';
@@ -6,7 +7,7 @@ import type { Language } from '#i18n/languages';
 export interface RunReference {
   readonly runId: string;
   readonly scenarioId: string | null;
-  readonly isOwn: boolean;
+  readonly kind: RunKind['kind'];
 }
 
 /** A point of the stage, as fractions of its width and height. */

@@ -19,6 +19,7 @@ import type {
   TryChart,
   TryItInfo,
 } from '#worker/protocol/index';
+import { tryItOf } from '#worker/protocol/run-kind';
 import { Simulation } from '#worker/simulation';
 import { MemoryKeyValue } from '#worker/storage/memory-key-value';
 import { OnlyTab } from '#worker/tabs/tabs';
@@ -94,9 +95,10 @@ export class Reader {
       );
       const askedAt = questions[0]?.askedAt;
       // A lesson's article opens on its symptom. Most other scenarios would show empty brokers.
-      const opening = run.symptomAt ?? (commentaryOf(scenarioId).length > 0 ? 0 : null);
+      const symptomAt = run.kind === 'scenario' ? run.symptomAt : null;
+      const opening = symptomAt ?? (commentaryOf(scenarioId).length > 0 ? 0 : null);
       // The first figure and the next one both have this picture.
-      const isRepeated = step.frame === run.symptomAt && step.frame === run.questions[0]?.askedAt;
+      const isRepeated = step.frame === symptomAt && step.frame === run.questions[0]?.askedAt;
       const moves =
         !isRepeated &&
         before !== undefined &&
@@ -134,7 +136,7 @@ export class Reader {
 
   private async tryIt(scenarioId: string): Promise<ArticleTry | null> {
     const { run, frame } = await this.open(scenarioId, TRY_LABEL);
-    const { tryIt: info } = run;
+    const info = tryItOf(run);
     if (info === null) return null;
     const moment = await this.momentAt(run, frame);
     const chart = this.charts.get(scenarioId) ?? (await chartOf(scenarioId));

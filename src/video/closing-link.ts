@@ -3,12 +3,14 @@ import { isFigureLesson } from '#content/essay/figure-lessons';
 import { articlePath, essayPath } from '#input/article-path';
 import { isUserLessonId } from '#lessons/user-lesson';
 import type { RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { publicLink } from '#app/ui/page-link';
 import type { VideoScript } from './layout/script';
 
 /** The article of a built-in scenario. Only the course's lessons have one in other languages than English. */
-export function pathOfRun({ isOwn, modelId, scenarioId, language }: RunInfo): string | undefined {
-  if (isOwn || scenarioId === null || isUserLessonId(scenarioId)) return undefined;
+export function pathOfRun(run: RunInfo): string | undefined {
+  const { modelId, scenarioId, language } = run;
+  if (isOwn(run) || scenarioId === null || isUserLessonId(scenarioId)) return undefined;
   if (isFigureLesson(scenarioId)) return essayPath(language);
   return articlePath({ modelId, scenarioId }, partOf(scenarioId) === undefined ? 'en' : language);
 }

@@ -1,5 +1,6 @@
 import { figureWording } from '#present/figure-wording';
 import type { FrameData, RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import type { Size } from './layout/size';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { movementsOn } from '#app/drawing/parts';
@@ -39,8 +40,8 @@ export async function scriptOfRun(
     async (range) => (await session.request({ type: 'durations', ...range })).durations,
   );
   const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
-  const scenario = known === null || run.isOwn ? own : known;
-  const isLesson = !run.isOwn && run.steps.some(({ frame }) => frame > 0);
+  const scenario = known === null || isOwn(run) ? own : known;
+  const isLesson = !isOwn(run) && run.steps.some(({ frame }) => frame > 0);
   const opening = run.steps.find(({ frame }) => frame === 0)?.text ?? null;
   // A built-in scenario opens on its problem, and its summary would give the outcome away.
   const opensOnProblem = !isUserLessonId(scenario.id) || scenario.summary.trim() === '';
@@ -55,8 +56,10 @@ export async function scriptOfRun(
     isLesson,
     problem: isLeadInCaption ? '' : problem,
     problemAt:
-      problem === undefined ? undefined : (run.symptomAt ?? (isLeadInCaption ? 0 : undefined)),
-    takeaway: run.isOwn ? undefined : run.conclusion?.takeaway,
+      problem === undefined
+        ? undefined
+        : ((run.kind === 'scenario' ? run.symptomAt : null) ?? (isLeadInCaption ? 0 : undefined)),
+    takeaway: isOwn(run) ? undefined : run.conclusion?.takeaway,
     scenario,
     modelTitle: run.modelTitle,
     frames: sentences,

@@ -1,5 +1,6 @@
 import { TRY_LABEL } from '#input/try-position';
 import type { ComparisonInfo, ComparisonSource, RunInfo, StepInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { fileStemOf } from '#app/run/file-stem';
 import type { Moment } from '#app/run/moment';
 import { Moments } from '#app/run/moments';
@@ -54,7 +55,7 @@ export function contentLoader(
 }
 
 export function runSubject(session: Session, run: RunInfo, step: StepInfo | null): VideoSubject {
-  if (run.tryIt !== null) {
+  if (run.kind === 'tryIt') {
     const { option } = run.tryIt;
     let sweep: TrySweep;
     return {
@@ -73,7 +74,7 @@ export function runSubject(session: Session, run: RunInfo, step: StepInfo | null
     fileName: fileStemOf(run),
     hasOneStage: true,
     step,
-    frame: run.isOwn ? session.index : undefined,
+    frame: isOwn(run) ? session.index : undefined,
     async script(size, signal) {
       const script = await scriptOfRun(session, size, signal);
       if (script === null) throw new Error('No run is open.');

@@ -7,6 +7,7 @@ import { stillsOf } from './layout/frames';
 import { shotsOf } from './layout/pacing';
 import { transcriptOf } from './layout/transcript';
 import { sweepOf } from './try-sweep';
+import { tryItOf } from '#worker/protocol/run-kind';
 
 async function opened(at: string) {
   const session = new Session(realSimulator(undefined, { scenarios }).simulator);
@@ -22,7 +23,7 @@ test('a sweep shows every value, and its chapters and captions follow the region
   const values = stillsOf(shots, 10).map(
     ({ shown }) => stills[shown.position]?.charted.tryIt.value,
   );
-  expect([...new Set(values)]).toEqual(run.tryIt?.slider.values);
+  expect([...new Set(values)]).toEqual(tryItOf(run)?.slider.values);
   expect([0, -1].map((at) => stills.at(at)?.moment.frame.view.partition.isr)).toEqual([
     [1, 2, 3],
     [1, 2],

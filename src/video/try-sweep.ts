@@ -2,6 +2,7 @@ import { IMPORTANCE } from '#engine/importance';
 import { tryLabel } from '#input/try-position';
 import { valueText } from '#lessons/try-it/words';
 import type { FrameSentence, RunInfo, StepInfo } from '#worker/protocol/index';
+import { tryItOf } from '#worker/protocol/run-kind';
 import { fileStemOf } from '#app/run/file-stem';
 import type { Moment } from '#app/run/moment';
 import type { Session } from '#app/run/session.svelte.ts';
@@ -45,7 +46,7 @@ export async function sweepOf(
     const at = tryLabel({ value, option });
     const { run } = await session.request({ type: 'openScenario', scenarioId, at });
     try {
-      const { tryIt } = run;
+      const tryIt = tryItOf(run);
       if (tryIt === null) throw new Error('No Try it is open.');
       const moment = await figureMoments(session, run).at(tryIt.frame);
       stills.push({ run, moment, charted: { ...charted, tryIt } });

@@ -1,4 +1,5 @@
 import type { ExerciseSummary } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { readSaved, writeSaved } from '../ui/local-storage';
 import type { Session } from './session.svelte';
 
@@ -27,7 +28,8 @@ export class ActiveExercise {
       this.stop();
     };
     session.onperformed = () => {
-      if (this.id) this.newAttemptId = session.run?.attemptId ?? null;
+      const { run } = session;
+      if (this.id) this.newAttemptId = run?.kind === 'attempt' ? run.attemptId : null;
       this.stop();
     };
   }
@@ -36,9 +38,9 @@ export class ActiveExercise {
   get task(): ExerciseSummary | null {
     const { catalogue, run } = this.session;
     const isHere = ({ id, scenarioId }: ExerciseSummary): boolean =>
-      run?.isOwn === true
+      run?.kind === 'exercise'
         ? id === run.exerciseId
-        : id === this.id && scenarioId === run?.scenarioId;
+        : !isOwn(run) && id === this.id && scenarioId === run?.scenarioId;
     return catalogue?.exercises.find(isHere) ?? null;
   }
 

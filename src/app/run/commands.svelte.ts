@@ -8,6 +8,7 @@ import type { ClusterConfig } from '#core/model';
 import type { Debriefing } from './debriefing.svelte';
 import t from '#texts/run';
 import type { Preview } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 import { actionQueue, type Interrupted } from './action-queue';
@@ -35,7 +36,7 @@ export class Commands {
     if (this.insert !== null) return true;
     if (run === null || run.redo !== null) return false;
     if (this.player.isLive) return true;
-    return run.isOwn && run.role === 'writer' && this.frame >= run.endsFrom;
+    return isOwn(run) && run.role === 'writer' && this.frame >= run.endsFrom;
   });
   /** Set while a lesson is edited. A command then goes into the lesson instead of starting a branch. */
   insert = $state.raw<((command: Command) => Promise<void>) | null>(null);

@@ -1,6 +1,7 @@
 import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import { paragraph } from '#i18n/words';
 import type { TryChart, TryItInfo } from '#worker/protocol/index';
+import { tryItOf } from '#worker/protocol/run-kind';
 import t from '#texts/discovery';
 import type { Session } from './session.svelte';
 
@@ -16,7 +17,7 @@ export class Discovery {
   private readonly revealed = new SvelteSet<string>();
   private last: Position | null = null;
 
-  private readonly key: string = $derived.by(() => this.session.run?.tryIt?.key ?? '');
+  private readonly key: string = $derived.by(() => tryItOf(this.session.run)?.key ?? '');
   private readonly isRevealed: boolean = $derived.by(
     () => !this.isEnabled() || this.revealed.has(this.key),
   );
@@ -54,7 +55,7 @@ export class Discovery {
 
   /** The hint on what the learner should try next; null once the rule is found. */
   readonly hint: string | null = $derived.by(() => {
-    const tryIt = this.session.run?.tryIt ?? null;
+    const tryIt = tryItOf(this.session.run);
     if (tryIt === null || this.hasRule) return null;
     const isElsewhere = this.unfound.length > 0 && !this.unfound.includes(tryIt.option);
     return isElsewhere ? t().useSwitch : t().drag;
@@ -67,14 +68,14 @@ export class Discovery {
 
   /** The caption of the result, with the hint in place of the rule; null once the rule is found. */
   get caption(): string | null {
-    const headline = this.session.run?.tryIt?.result.headline ?? '';
+    const headline = tryItOf(this.session.run)?.result.headline ?? '';
     return this.hint === null ? null : paragraph([headline, this.hint]);
   }
 
   /** Marks the slider's current value as visited, along with the values that it passed on its way there. */
   visit(): void {
     const { last } = this;
-    const tryIt = this.session.run?.tryIt ?? null;
+    const tryIt = tryItOf(this.session.run);
     this.last = tryIt;
     if (tryIt === null) return;
     const { key, option, value, slider } = tryIt;
@@ -91,7 +92,7 @@ export class Discovery {
   }
 
   private get place(): string {
-    const tryIt = this.session.run?.tryIt;
+    const tryIt = tryItOf(this.session.run);
     return tryIt ? placeOf(tryIt.key, tryIt.option, tryIt.slider.values.indexOf(tryIt.value)) : '';
   }
 

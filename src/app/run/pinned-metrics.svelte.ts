@@ -1,5 +1,6 @@
 import { METRIC_TILES_MAX } from '#core/subject';
 import type { RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { readSaved, writeSaved } from '../ui/local-storage';
 
 const STORAGE_PREFIX = 'isrscope.pins/';
@@ -16,7 +17,7 @@ export class PinnedMetrics {
 
   /** The JMX names of the metrics that are pinned in a run; null if nothing can be pinned in that run. */
   of(run: RunInfo | null): readonly string[] | null {
-    if (!this.isEnabled || run?.isOwn !== true) return null;
+    if (!this.isEnabled || run === null || !isOwn(run)) return null;
     const key = keyOf(run);
     return this.changed[key] ?? readSaved(key)?.match(/\S+/g)?.slice(0, METRIC_TILES_MAX) ?? [];
   }

@@ -1,4 +1,5 @@
 import type { Failure, Request, RequestType, ResponseTo, RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import t from '#texts/run';
 import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 
@@ -93,7 +94,7 @@ export class RequestState {
         (seen.runId === current.runId && current.frames < seen.frames) ||
         ('after' in request && request.after >= current.frames);
       const isLiveOver =
-        OF_LIVE_PLAY.has(request.type) && (!current.isOwn || current.redo !== null);
+        OF_LIVE_PLAY.has(request.type) && (!isOwn(current) || current.redo !== null);
       if (isReplaced || (hasFailed && (isShortened || isLiveOver))) throw new OutdatedRequest();
     };
     if (isOfShownRun) dropIfOutdated();

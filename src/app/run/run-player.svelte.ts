@@ -1,5 +1,6 @@
 import type { Ms } from '#core/ids';
 import type { LiveMoment } from '#worker/protocol/index';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import { LivePlayback, NEAR_MS, type Discoveries } from './live-playback';
 import { answeringProgress, motionOf } from './motion';
 import { JUST_STARTED, nextPaint, STILL_MS, wait, readingMs } from './pacing';
@@ -50,7 +51,7 @@ export class RunPlayer extends Player {
   readonly canGoLive: boolean = $derived.by(() => {
     const { run } = this.session;
     return (
-      this.allowsLive && run !== null && run.isOwn && run.role === 'writer' && !run.live.isFull
+      this.allowsLive && run !== null && isOwn(run) && run.role === 'writer' && !run.live.isFull
     );
   });
   private playedGeneration = 0;
@@ -187,7 +188,8 @@ export class RunPlayer extends Player {
     if (this.isCancelled(request) || (asks() && prompts?.pose() === true)) return;
     // A Try it opens at its result, so its first playback shows how that came about.
     const isAtResult =
-      session.wanted === session.run?.tryIt?.frame && this.playedGeneration !== session.generation;
+      session.wanted === tryItOf(session.run)?.frame &&
+      this.playedGeneration !== session.generation;
     this.playedGeneration = session.generation;
     if (isAtResult || (session.wanted >= session.lastFrame && !this.canGoLive))
       await session.seek(0);
@@ -239,7 +241,7 @@ export class RunPlayer extends Player {
     const { run, lastFrame } = this.session;
     const from = run?.live.from ?? null;
     // A lesson that was made from a live run must pause at its steps and questions.
-    if (from !== null && run?.isOwn === true) return from - 1;
+    if (from !== null && isOwn(run)) return from - 1;
     return this.canGoLive ? lastFrame : Infinity;
   }
 

@@ -165,7 +165,10 @@ describe('Kafka replication in one minute', () => {
   test('is watched on the home page without becoming the last visit', async () => {
     const { session } = await open(LESSON);
     await session.open({ type: 'previewScenario', scenarioId: ONE_MINUTE.scenarioId });
-    expect(session.run).toMatchObject({ title: 'Kafka replication in one minute', isOwn: false });
+    expect(session.run).toMatchObject({
+      title: 'Kafka replication in one minute',
+      kind: 'scenario',
+    });
     expect((await session.request({ type: 'lastVisit' })).visit?.scenarioId).toBe(LESSON);
   });
 });

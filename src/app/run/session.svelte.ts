@@ -218,7 +218,7 @@ export class Session {
       onshown?.();
     });
     // A Try it or a draft adds nothing to the catalogue, so a drag through them must not wait for its refresh.
-    const isListed = !this.run?.tryIt && !this.run?.draftOf;
+    const isListed = this.run?.kind !== 'tryIt' && !this.run?.draftOf;
     const needsCatalogue =
       request.type !== 'previewScenario' && (isListed || this.catalogue === null);
     if (done && needsCatalogue) await this.refreshCatalogue();

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OpeningRequest, Request } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { lesson } from '#worker/testing/lesson';
 import { RunPlayer } from './run-player.svelte';
 import { deleteRun } from './run-files';
@@ -156,7 +157,7 @@ test('the open run can be deleted: what it came from is opened first', async () 
   expect(session.index).toBe(0);
   await deleteRun(session, branch);
   expect(session.run?.scenarioId).toBe(lesson.id);
-  expect(session.run?.isOwn).toBe(false);
+  expect(isOwn(session.run)).toBe(false);
   await session.create(lesson.modelId, lesson.config, { scenarioId: null, title: 'Empty' });
   await deleteRun(session, session.run?.runId ?? '');
   expect(session.run?.scenarioId).toBe(lesson.id);

@@ -1,5 +1,6 @@
 import type { BrokerId } from '#core/ids';
 import type { Overview, RunInfo, RunSnapshot } from '#worker/protocol/index';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import { FrameStore, NO_FRAMES } from './frame-store';
 import { PinnedMetrics } from './pinned-metrics.svelte';
 import { Playhead } from './playhead.svelte';
@@ -82,7 +83,7 @@ export class ShownRun {
       [runId, run.draftOf, run.forkedFrom?.runId].includes(
         this.run?.draftOf ?? this.run?.runId ?? '',
       ) ||
-      (run.tryIt !== null && run.tryIt.key === this.run?.tryIt?.key);
+      (run.kind === 'tryIt' && run.tryIt.key === tryItOf(this.run)?.key);
     if (!continues) this.requests.partition = null;
     const { partition } = this.requests;
     frameStore.heldAt = undefined;
@@ -93,7 +94,7 @@ export class ShownRun {
       // once.
       frameStore.fetch(target, {
         runId,
-        ...((isContinuation || (run.tryIt ?? run.draftOf) !== null) && { reach: 1 }),
+        ...((isContinuation || (tryItOf(run) ?? run.draftOf) !== null) && { reach: 1 }),
       }),
       this.overviewOf(run),
     ]);
@@ -158,11 +159,11 @@ export class ShownRun {
   }
 
   private overviewOf(run: RunInfo): Promise<{ overview: Overview }> {
-    const { runId, tryIt, draftOf, isOwn, live, scenarioId, capabilities } = run;
+    const { runId, kind, draftOf, live, scenarioId, capabilities } = run;
     // Sandboxes, Try its and drafts get no playing axis, because they change too often to time all their frames.
     const isSandbox =
-      isOwn && (live.from !== null || (scenarioId === null && capabilities.network));
-    const hasPlayingAxis = !isSandbox && tryIt === null && draftOf === null;
+      isOwn(run) && (live.from !== null || (scenarioId === null && capabilities.network));
+    const hasPlayingAxis = !isSandbox && kind !== 'tryIt' && draftOf === null;
     return this.requests.send({
       type: 'overview',
       runId,

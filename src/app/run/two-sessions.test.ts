@@ -118,7 +118,7 @@ describe('two sessions with runs of different models', () => {
       run: { role: 'writer' },
     });
     expect(await right.perform(PRODUCE)).toBe(true);
-    expect(right.run).toMatchObject({ modelId: 'minikafka', isOwn: true, role: 'writer' });
+    expect(right.run).toMatchObject({ modelId: 'minikafka', kind: 'branch', role: 'writer' });
   });
 
   test('a change from another tab reaches only the session that shows that run', async () => {

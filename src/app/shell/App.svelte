@@ -39,6 +39,7 @@
   import { Updates } from './updates.svelte';
   import { thisFile } from '#input/this-file';
   import { tabTitle } from '#i18n/user-text';
+  import { isOwn } from '#worker/protocol/run-kind';
 
   interface Props {
     readonly simulator?: Simulator;
@@ -117,8 +118,8 @@
     void started.finally(() => updates.start());
   });
   $effect(() => {
-    const { isOwn = false, isEphemeral = false, scenarioId } = session.run ?? {};
-    const isWork = (isOwn && !isEphemeral) || isOwnLessonId(scenarioId ?? '');
+    const { isEphemeral = false, scenarioId } = session.run ?? {};
+    const isWork = (isOwn(session.run) && !isEphemeral) || isOwnLessonId(scenarioId ?? '');
     if (isWork && !presentation.active) requestPersistentStorage();
   });
   $effect(() => {
@@ -126,7 +127,7 @@
   });
   // The presenter's window has its own worker, which can only open a stored run.
   const mustKeepRun = $derived(
-    presentation.active && session.run?.isEphemeral === true && session.run.isOwn,
+    presentation.active && session.run?.isEphemeral === true && isOwn(session.run),
   );
   $effect(() => {
     if (mustKeepRun) untrack(() => void app.run.runs.keep());
@@ -154,7 +155,7 @@
         if (counts) progress.saw(run, index);
         progress.sawGoals(run, session.position);
       }
-      if (hash !== null) addressBar.write(hash, { hasSlider: Boolean(run?.tryIt) });
+      if (hash !== null) addressBar.write(hash, { hasSlider: run?.kind === 'tryIt' });
     });
   });
   $effect(() => {

@@ -10,6 +10,7 @@
   import { getUiContext } from '../ui/context';
   import { savedWork } from '../ui/saved-work/store.svelte';
   import type { Updates } from './updates.svelte';
+  import { isOwn } from '#worker/protocol/run-kind';
 
   const { updates, showsRun }: { updates: Updates; showsRun: boolean } = $props();
   const { session, runs } = getRunContext();
@@ -20,7 +21,7 @@
   const trouble = $derived(run?.storage.trouble ?? null);
   const isStorageFailing = $derived(trouble?.kind === 'quota' || trouble?.kind === 'refused');
   /** A scenario's own run cannot be lost, and behind another page “this run” would mean nothing. */
-  const isRunAtRisk = $derived(showsRun && run?.isOwn === true);
+  const isRunAtRisk = $derived(showsRun && isOwn(run));
 </script>
 
 {#if failure !== null}

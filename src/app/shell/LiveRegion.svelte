@@ -21,7 +21,9 @@
       !commands.isPending,
   );
   /** Each move of a slider is answered with its result alone. */
-  const result = $derived(run?.tryIt?.frame === narrative.index ? run.tryIt.result.headline : null);
+  const result = $derived(
+    run?.kind === 'tryIt' && run.tryIt.frame === narrative.index ? run.tryIt.result.headline : null,
+  );
   const { narration } = $derived(narrative);
   const isAsking = $derived(prompts.current === 'question');
   let announced: ReturnType<typeof announcedStep> = null;

@@ -10,6 +10,7 @@
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
   import MainDiagram from './MainDiagram.svelte';
+  import { isOwn } from '#worker/protocol/run-kind';
 
   /** Fits the stage, or the space-time view, into its part of the frame. */
   const { ending, exercise }: { ending: LessonEnding; exercise: ActiveExercise } = $props();
@@ -18,9 +19,7 @@
   const phone = new MediaQuery('(width < 700px) and (orientation: portrait)');
   let size = $state.raw({ width: 704, height: 390 });
 
-  const hasControls = $derived(
-    run?.isOwn === true || ending.part === 'challenge' || exercise.task !== null,
-  );
+  const hasControls = $derived(isOwn(run) || ending.part === 'challenge' || exercise.task !== null);
 
   /** The number of visible offsets follows the size of the stage. */
   function resized({ width, height }: typeof size): void {

@@ -60,7 +60,7 @@
 <Bar home="#/" current={section} folds={page === null}>
   <div class="place">
     {#if back !== null}
-      <a href={back.href}><ChevronLeft /> {t().backTo(back.title)}</a>
+      <a class="title" href={back.href}><ChevronLeft /> {t().backTo(back.title)}</a>
     {:else if run !== null && compact.current}
       <!-- The side column's head is out of sight. -->
       <h1 class:visually-hidden={inSandbox} data-testid="title">{run.title}</h1>

@@ -32,8 +32,7 @@ export async function openSandbox(
 ): Promise<void> {
   const { session, player, commands, runs } = context;
   const { run, departures } = session;
-  const isOpen =
-    run?.exerciseId === null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0);
+  const isOpen = run !== null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0);
   let runId = isOpen ? run.runId : undefined;
   if (!isOpen)
     await session.attempt(async () => {

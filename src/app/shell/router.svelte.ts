@@ -17,7 +17,7 @@ export class Router {
   readonly runHash: string | null = $derived.by(() => {
     const { session, player, diagram } = this.run;
     // During a what-if, the URL stays at the step of the talk.
-    if (session.run === null || session.run.whatIf) return null;
+    if (session.run === null || session.run.kind === 'whatIf') return null;
     // Without a frame, a reload opens a live run at its stored playhead.
     return frameHash(session.run, player.isLive ? null : session.index, diagram.display);
   });

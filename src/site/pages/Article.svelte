@@ -44,7 +44,9 @@
     run.conclusion?.related.flatMap((id) => entries.find((each) => each.id === id) ?? []) ??
       entries.filter((each) => each.chapter === entry.chapter && each !== entry),
   );
-  const problem = $derived(run.symptomAt === null ? '' : firstSentence(steps[0]?.text ?? ''));
+  const problem = $derived(
+    run.kind !== 'scenario' || run.symptomAt === null ? '' : firstSentence(steps[0]?.text ?? ''),
+  );
   const paragraphs = $derived(
     firstMentions(
       steps.map(({ text }, index) =>

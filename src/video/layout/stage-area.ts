@@ -41,7 +41,7 @@ export function stageArea({ width, height }: Size, run: RunInfo | null): StageAr
   const { top, right, bottom, left } = APP_CONTROLS;
   const free = freeSize({ width, height });
   const stageHeight = Math.round(
-    free.height * (run?.tryIt ? VERTICAL.shareAboveChart : VERTICAL.share),
+    free.height * (run?.kind === 'tryIt' ? VERTICAL.shareAboveChart : VERTICAL.share),
   );
   const needed = phoneStageHeight(run?.config.brokers.length ?? 3, run?.internals, run);
   return {

@@ -15,6 +15,7 @@ import { slidesLosingLinks } from '#files/slide-link';
 import { stillsOf } from '../layout/frames';
 import { Deck, SLIDE, type DeckSubject } from './deck';
 import type { Press } from './presses';
+import { tryItOf } from '#worker/protocol/run-kind';
 
 useTalkClock();
 
@@ -62,7 +63,7 @@ async function expectSamePresses(items: readonly PlaylistItem[] | string): Promi
     const before = { runId: session.run?.runId, position: session.position };
     if (at > 0) await press();
     const { run, position } = session;
-    const caption = navigation.isGuessing ? (run?.tryIt?.question ?? '') : presentation.sentence;
+    const caption = navigation.isGuessing ? (tryItOf(run)?.question ?? '') : presentation.sentence;
     const shown = navigation.question === null ? firstSentence(caption) : 'question';
     expect(textOf(slide), `press ${at}`).toBe(presentation.slide?.heading ?? shown);
     if (presentation.slide !== null) continue;

@@ -100,7 +100,7 @@ export class Deck {
   }
 
   private momentsOf(run: RunInfo, format: FrameFormat): Moments {
-    if (run.tryIt !== null) return figureMoments(this.session, run);
+    if (run.kind === 'tryIt') return figureMoments(this.session, run);
     const columns = stageColumns({ ...stageArea(format, run), brokers: run.config.brokers });
     return new Moments(this.session, columns, run.runId);
   }

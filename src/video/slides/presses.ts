@@ -4,6 +4,7 @@ import { firstSentence } from '#i18n/words';
 import { TRY_LABEL, tryLabel } from '#input/try-position';
 import { choiceOf, isSlide, type Playlist, type PlaylistSlide } from '#lessons/playlist';
 import type { RunInfo, TryChart } from '#worker/protocol/index';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import type { Session } from '#app/run/session.svelte.ts';
 import { chartedTry, type ChartedTry } from '#app/features/try-it/figure-data';
 import type { StepReference } from '#present/lookahead';
@@ -52,7 +53,7 @@ export async function pressesOfTalk(playlist: Playlist, planner: Planner): Promi
       continue;
     }
     const run = await planner.open(item);
-    if (run.tryIt !== null) {
+    if (run.kind === 'tryIt') {
       presses.push(...(await tryItPresses(run, item.note, planner)));
       continue;
     }
@@ -72,7 +73,7 @@ export async function pressesOfTalk(playlist: Playlist, planner: Planner): Promi
 /** A title, the steps and questions of a run, and for a lesson its takeaway and its Try it. */
 export async function pressesOfRun(shown: RunInfo, planner: Planner): Promise<Press[]> {
   const scenarioId = shown.scenarioId ?? '';
-  const run = shown.tryIt === null ? shown : await planner.open({ scenarioId, beat: '' });
+  const run = shown.kind !== 'tryIt' ? shown : await planner.open({ scenarioId, beat: '' });
   const slide = (kind: PlaylistSlide['slide'], heading: string, text: string): Press =>
     slidePress({ slide: kind, heading, text, note: '' }, planner);
   const stops = stopsOf(run);
@@ -82,7 +83,7 @@ export async function pressesOfRun(shown: RunInfo, planner: Planner): Promise<Pr
     slide('title', run.title, run.modelTitle),
     ...(await stopPresses(run, stops.length > 0 ? stops : [end], way, planner)),
   ];
-  if (run.isOwn) return presses;
+  if (isOwn(run)) return presses;
   if (run.conclusion !== null)
     presses.push(slide('summary', present().takeaway, run.conclusion.takeaway));
   if (!run.hasTryIt) return presses;
@@ -161,7 +162,7 @@ async function tryItPresses(first: RunInfo, note: string, planner: Planner): Pro
   const presses: Press[] = [];
   for (const [at, stop] of stops.entries()) {
     const run = await planner.open({ scenarioId: first.scenarioId ?? '', beat: tryLabel(stop) });
-    const { tryIt } = run;
+    const tryIt = tryItOf(run);
     if (tryIt === null) continue;
     const { headline } = tryIt.result;
     const withRule = run.steps[0]?.text ?? headline;

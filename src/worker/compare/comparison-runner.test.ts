@@ -133,7 +133,11 @@ describe('MiniKafka and Kafka', () => {
 });
 
 describe('any run', () => {
-  const lesson = { runId: 'slow-follower@0', isOwn: false, scenarioId: 'slow-follower' };
+  const lesson = {
+    runId: 'slow-follower@0',
+    kind: 'scenario' as const,
+    scenarioId: 'slow-follower',
+  };
 
   test('is compared with another setting by a URL that names the scenario', async () => {
     const hash = comparisonHash(lesson, { replicaLagTimeMaxMs: ' 5000' });

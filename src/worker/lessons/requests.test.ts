@@ -32,7 +32,7 @@ test('an edited copy opens like a built-in scenario, also in another tab', async
   await edit(tab, id, (lesson) => ({ ...lesson, start: { label: 'start', text: 'Mine.' } }));
   const other = newTab();
   const { run } = await other.ask({ type: 'openScenario', scenarioId: id, at: 'fetch' });
-  expect(run).toMatchObject({ title: 'Template (copy)', isOwn: false, scenarioNumber: null });
+  expect(run).toMatchObject({ title: 'Template (copy)', kind: 'scenario', scenarioNumber: null });
   expect(run.steps[0]?.text).toBe('Mine.');
   expect(run.questions).toHaveLength(1);
   const { chapters } = (await other.ask({ type: 'catalogue' })).catalogue;

@@ -83,9 +83,9 @@ test('a user’s lesson, and a branch of it, bring the captions along', async ()
   const { id } = await tab.ask({ type: 'addLesson', text, name: null, keep: true });
   const { run, frame } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 'append' });
   const branch = (await tab.ask({ type: 'perform', command: PRODUCE, after: frame })).run;
-  for (const { runId, steps, isOwn } of [run, branch]) {
+  for (const { runId, steps, kind } of [run, branch]) {
     const opened = await browser().tab.ask(opening(await codeOf(tab, runId, 2)));
-    expect(opened).toMatchObject({ frame: 2, run: { steps, isOwn } });
+    expect(opened).toMatchObject({ frame: 2, run: { steps, kind } });
     expect(opened.warning).toBeUndefined();
     expect(opened.run.steps[0]?.text).toBe('Mine.');
   }

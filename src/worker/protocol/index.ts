@@ -22,7 +22,7 @@ export type * from './try-it';
  */
 
 /** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
-export const PROTOCOL_VERSION = 15;
+export const PROTOCOL_VERSION = 16;
 
 /** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';

@@ -178,12 +178,9 @@ export interface RunSummary {
 }
 
 /** Everything about the open run that does not depend on the frame. */
-export interface RunInfo {
-  readonly kind: 'scenario' | 'tryIt' | 'whatIf' | 'sandbox' | 'branch' | 'attempt' | 'exercise';
+interface AnyRun {
   readonly runId: string;
   readonly title: string;
-  /** True for a user's run, which commands extend; false for a scenario's own run, which never changes. */
-  readonly isOwn: boolean;
   readonly modelId: string;
   readonly modelTitle: string;
   /** The acks of the newest produce command; null if the run has none. */
@@ -214,27 +211,10 @@ export interface RunInfo {
   /** The user's newest commands, apart from live play. Each entry has its command's type as its label, and no text. */
   readonly commands: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
-  /** Empty in a user's run, a Try it and a what-if. */
-  readonly invitations: readonly Invitation[];
-  /** The sandbox's goals that the run has met. Empty unless the run is the user's and belongs to no scenario. */
-  readonly goals: MetGoals;
   /** The lesson's takeaway and challenge; null if there are none, or if the run is a branch that left the lesson before them. */
   readonly conclusion: ConclusionInfo | null;
-  /** The slider, switch and result of a lesson's Try it; null unless the run is one position of that Try it. */
-  readonly tryIt: TryItInfo | null;
   /** Whether the run's lesson has a Try it. */
   readonly hasTryIt: boolean;
-  /** The frame that shows a lesson's problem, for its article and the title card of its video; null if the run is no such lesson. */
-  readonly symptomAt: FrameIndex | null;
-  /** Present only if the run is a what-if, which answers a question from a talk's audience. */
-  readonly whatIf?: {
-    readonly question: string;
-    /** The heading of the closing slide. `causes` are the lines below it. */
-    readonly outcome: string;
-    readonly causes: readonly string[];
-    /** The whole answer, for the speaker's notes. */
-    readonly notes: readonly string[];
-  };
   /** The settings that a what-if can ask about, such as `acks=1`. */
   readonly otherSettings?: readonly OtherSetting[];
   /** The sources that the scenario is based on; empty if the run's configuration differs from the scenario's. */
@@ -255,10 +235,6 @@ export interface RunInfo {
   } | null;
   /** This run and all runs that share an ancestor with it, such as a scenario's run and its branches, oldest first. */
   readonly family: readonly RunBranch[];
-  /** If the run was made for its lesson's challenge, an id that all branches of that attempt share. */
-  readonly attemptId: string | null;
-  /** The exercise that the run was made for. It solves no other. */
-  readonly exerciseId: string | null;
   readonly exercises: readonly { readonly exerciseId: string; readonly frame: FrameIndex }[];
   readonly role: 'writer' | 'reader';
   /** The names of the commands that undo and redo would affect; null if there is none. */
@@ -521,4 +497,39 @@ export interface FrameSentence {
   /** The sentence of the frame's summary, if it has one. */
   readonly headline?: string;
   readonly error: string | null;
+}
+
+/** What a run is for, with the facts that only such a run has. */
+export type RunKind =
+  /** A lesson or a scenario as its author wrote it. */
+  | {
+      readonly kind: 'scenario';
+      readonly invitations: readonly Invitation[];
+      /** The frame that shows a lesson's problem, for its article and the title card of its video; null if it names none. */
+      readonly symptomAt: FrameIndex | null;
+    }
+  /** One position of a lesson's Try it. */
+  | { readonly kind: 'tryIt'; readonly tryIt: TryItInfo }
+  /** The answer to a question from a talk's audience. */
+  | { readonly kind: 'whatIf'; readonly whatIf: WhatIfInfo }
+  /** A user's run that began without a scenario. `goals` are those that it has met. */
+  | { readonly kind: 'sandbox'; readonly goals: MetGoals }
+  /** A user's run that began as a scenario. */
+  | { readonly kind: 'branch' }
+  /** A user's attempt at a lesson's challenge. All branches of one attempt share its id. */
+  | { readonly kind: 'attempt'; readonly attemptId: string }
+  /** A user's run that was made for an exercise. It solves no other. */
+  | { readonly kind: 'exercise'; readonly exerciseId: string };
+
+export type RunInfo = AnyRun & RunKind;
+
+export type RunOfKind<Kind extends RunKind['kind']> = Extract<RunInfo, { readonly kind: Kind }>;
+
+interface WhatIfInfo {
+  readonly question: string;
+  /** The heading of the closing slide. `causes` are the lines below it. */
+  readonly outcome: string;
+  readonly causes: readonly string[];
+  /** The whole answer, for the speaker's notes. */
+  readonly notes: readonly string[];
 }

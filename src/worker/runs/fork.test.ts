@@ -146,5 +146,5 @@ test('a branch of a branch leads back to the lesson, at the last frame that they
   expect(second.run.forkedFrom?.runId).toBe(first.run.runId);
   expect(second.run.origin).toEqual({ ...first.run.origin, frame: 0 });
   const lesson = await tab.ask({ type: 'openRun', runId: first.run.origin?.runId ?? '', frame: 0 });
-  expect(lesson.run).toMatchObject({ isOwn: false, origin: null });
+  expect(lesson.run).toMatchObject({ kind: 'scenario', origin: null });
 });

@@ -3,7 +3,7 @@ import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import type { WhatIfAbout } from '#lessons/what-if-question';
 import type { Script } from '../frames/subject/script';
-import type { RunInfo, StorageTrouble } from '../protocol';
+import type { RunInfo, RunKind, StorageTrouble } from '../protocol';
 import type { Run } from '../storage/run';
 import type { RunWriter } from '../storage/run-writer';
 import type { RunLock, Role } from '../tabs/tabs';
@@ -38,7 +38,7 @@ export interface Narration {
   /** Present only for a what-if: the earlier questions that it builds on, followed by its own question. */
   readonly asked?: readonly WhatIfAbout[];
   /** The fields that override the run's info, with texts in the language that is chosen at the time of the call. */
-  info(): Pick<RunInfo, 'kind' | 'language' | 'steps' | 'tryIt' | 'whatIf'>;
+  info(): Pick<RunInfo, 'language' | 'steps'> & RunKind;
 }
 
 /** How many of the run's newest commands are undone. */

@@ -18,7 +18,7 @@ import t from '#texts/worker';
 import { faultBarsOf } from '../vary/bars';
 import { liveInfo } from './live-play';
 import { undoTarget, type ActiveRun } from './open-run';
-import type { RunInfo } from '../protocol';
+import type { RunInfo, RunKind, StepInfo } from '../protocol';
 import { scenarioIdOf, type Run } from '../storage/run';
 import { otherSettingsOf } from '../vary/settings-table';
 
@@ -38,23 +38,10 @@ export function runInfo(
   const lesson = lessonOf(taught, track, around.grade);
   const isStored = writer !== null || (active.role === 'reader' && trouble === null);
   const { runId: madeAs } = draftOf ?? run;
-  const exerciseId = exerciseIdOf(madeAs);
-  const hasGoals =
-    run.kind === 'own' && run.scenarioId === null && exerciseId === null && narration === undefined;
   return {
-    kind:
-      run.kind !== 'own'
-        ? 'scenario'
-        : exerciseId !== null
-          ? 'exercise'
-          : attemptIdOf(madeAs) !== null
-            ? 'attempt'
-            : run.scenarioId === null
-              ? 'sandbox'
-              : 'branch',
+    ...kindOf({ ...run, runId: madeAs }, track, { scenario: taught, steps: lesson.steps }),
     runId: run.runId,
     title: around.repository.titleOf(run),
-    isOwn: run.kind === 'own',
     modelId: track.modelId,
     modelTitle: track.modelTitle,
     newestAcks: newest(track.end.history.produceRequests.promises)?.acks ?? null,
@@ -79,13 +66,9 @@ export function runInfo(
       const way = { from: previous + 1, to: question.askedAt + 1 };
       return { ...question, leadUp: way.from < way.to ? captionOfEvents(track, way).text : null };
     }),
-    invitations: run.kind === 'own' || taught === null ? [] : invitationsOf(taught, track),
-    goals: hasGoals ? metGoalsOf(track.story, lastReceivedFrame(madeAs, track)) : {},
     conclusion: conclusionOf(taught, track),
     otherSettings: otherSettingsOf(track),
-    tryIt: null,
     hasTryIt: scenario?.tryIt !== undefined,
-    symptomAt: run.kind === 'own' ? null : symptomFrame(run.scenarioId, lesson.steps),
     sources: lesson.sources,
     internals: taught?.internals ?? [],
     invariants: track.invariants.map(({ id, statement, source }) => {
@@ -100,8 +83,6 @@ export function runInfo(
     forkedFrom: run.forkedFrom,
     origin: originOf(run, around.repository),
     family: narration === undefined ? around.repository.family(draftOf ?? run) : [],
-    attemptId: attemptIdOf(madeAs),
-    exerciseId,
     exercises: [...solved]
       .filter(([, frame]) => frame < track.frameCount)
       .map(([id, frame]) => ({ exerciseId: id, frame })),
@@ -110,6 +91,25 @@ export function runInfo(
     storage: { kind: isStored ? 'indexeddb' : 'memory', trouble },
     ...narration?.info(),
   };
+}
+
+/** A Try it and a what-if count as scenarios here, until their narration gives them their kind. */
+function kindOf(
+  { kind, runId, scenarioId }: Run,
+  track: TrackHandle,
+  { scenario, steps }: { scenario: Scenario | null; steps: readonly StepInfo[] },
+): RunKind {
+  if (kind !== 'own')
+    return {
+      kind: 'scenario',
+      invitations: scenario === null ? [] : invitationsOf(scenario, track),
+      symptomAt: symptomFrame(scenarioId, steps),
+    };
+  const [attemptId, exerciseId] = [attemptIdOf(runId), exerciseIdOf(runId)];
+  if (attemptId !== null) return { kind: 'attempt', attemptId };
+  if (exerciseId !== null) return { kind: 'exercise', exerciseId };
+  if (scenarioId !== null) return { kind: 'branch' };
+  return { kind: 'sandbox', goals: metGoalsOf(track.story, lastReceivedFrame(runId, track)) };
 }
 
 /** Where an invariant first broke in each partition, in order. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ofKind } from '../testing/of-kind';
 import { scenarios } from '#content/catalogue';
 import { openTab } from '../testing/worlds';
 
@@ -10,7 +11,7 @@ async function invitationsOf(...blocks: string[]) {
   const tab = openTab({ scenarios });
   const { id } = await tab.ask({ type: 'addLesson', text, name: 'mine.md', keep: true });
   const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
-  return run.invitations.map(({ frame, on, icon, sentence }) => {
+  return ofKind('scenario', run).invitations.map(({ frame, on, icon, sentence }) => {
     const step = run.steps.findIndex((each) => each.frame === frame);
     return [step, icon, on.join(' '), sentence];
   });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ofKind } from '../testing/of-kind';
 import { scenarios } from '#content/catalogue';
 import { openTrack } from '#models/load';
 import { openTab } from '../testing/worlds';
@@ -82,7 +83,7 @@ test.each([
 test('the learner is not invited to give the command that decides the answer', async () => {
   const run = await opened('promote 2; wait 1s', 'leader', ['1', '2'], 'minikafka');
   expect(run.questions).toMatchObject([{ askedAt: run.steps[1]?.frame }]);
-  expect(run.invitations.map(({ frame }) => frame)).toEqual([0]);
+  expect(ofKind('scenario', run).invitations.map(({ frame }) => frame)).toEqual([0]);
 });
 
 test('no built-in question has moved from its command, since links and recordings depend on its place', async () => {

@@ -93,7 +93,6 @@ export function narrationOf(
         kind: 'whatIf' as const,
         language: chosen().language,
         steps: withEventFrames(track, steps),
-        tryIt: null,
         whatIf,
       };
     },

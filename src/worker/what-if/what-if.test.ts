@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { ofKind } from '../testing/of-kind';
 import { scenarios } from '#content/catalogue';
 import { openWaits } from '#core/harms';
 import { defined } from '#core/testing/defined';
@@ -38,7 +39,7 @@ async function lessonOpenAt(scenarioId: string, at: string | number) {
       if (response.type !== 'opened') throw new Error(`${runId}: ${JSON.stringify(response)}`);
       [run, frame] = [response.run, response.run.frames - 1];
     }
-    return { ...run, ...defined(run.whatIf) };
+    return { ...run, ...ofKind('whatIf', run).whatIf };
   }
   const first = opened;
   return { open, settings: defined(opened.run.otherSettings).map(({ label }) => label) };

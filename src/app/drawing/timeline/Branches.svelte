@@ -1,6 +1,7 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import type { RunInfo } from '#worker/protocol/index';
+  import { isOwn } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import { branchButtons, branchName, branchPoints } from './layout/branches';
   import type { FrameScale } from './layout/scale';
@@ -39,7 +40,7 @@
       {/each}
     </select>
   </div>
-  <div class="buttons" class:above-names={run.isOwn}>
+  <div class="buttons" class:above-names={isOwn(run)}>
     {#each branchButtons(points, scale, until) as { run: other, divergesAfter, x, label } (other.runId)}
       {@const description = t().openBranchButton(branchName(other), divergesAfter)}
       <button

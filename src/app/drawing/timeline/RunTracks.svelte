@@ -8,6 +8,7 @@
   import type { Highlight } from '#core/subject';
   import { reachedStep } from '#engine/reached-step';
   import type { Overview, RunInfo } from '#worker/protocol/index';
+  import { isOwn } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import Branches from './Branches.svelte';
   import Details from './Details.svelte';
@@ -52,8 +53,8 @@
   const { session, player, prompts, detail, narrative, caption, commands } = getRunContext();
 
   // A challenge must not be solved by deleting its fault.
-  const isEditable = $derived(editsFaults && run.isOwn && !commands.isInChallenge);
-  const faults = $derived(isEditable || run.tryIt !== null ? run.faults : null);
+  const isEditable = $derived(editsFaults && isOwn(run) && !commands.isInChallenge);
+  const faults = $derived(isEditable || run.kind === 'tryIt' ? run.faults : null);
   const hasFaults = $derived(faults !== null && faults.bars.length > 0);
   const FaultBars = $derived((hasFaults ? faultChunk.load() : faultChunk).module?.default);
   let faultBars = $state<{ heldSpanMs(): number | null }>();
@@ -62,7 +63,7 @@
   const known = $derived.by(() => {
     if (player.isLive) return drawnUntil(session.index);
     // A challenge can start at an earlier step, and the rest of the lesson may be its solution.
-    const challenge = commands.isInChallenge && !run.isOwn ? run.conclusion : null;
+    const challenge = commands.isInChallenge && !isOwn(run) ? run.conclusion : null;
     return challenge === null ? run.frames : challenge.startsAt + 1;
   });
   const heldSpanMs = $derived(faultBars?.heldSpanMs() ?? null);
@@ -119,7 +120,7 @@
   });
   const captioned = $derived(
     caption.step?.frame ??
-      markers.find(({ kind, frame }) => kind === 'step' && frame >= index && run.tryIt === null)
+      markers.find(({ kind, frame }) => kind === 'step' && frame >= index && run.kind !== 'tryIt')
         ?.frame,
   );
   const valueText = $derived.by(() => {

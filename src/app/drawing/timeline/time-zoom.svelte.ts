@@ -1,6 +1,7 @@
 import type { Ms } from '#core/ids';
 import { timeAt, type FrameTimes, type TimeRange } from '#engine/frame-times';
 import type { Overview, RunInfo } from '#worker/protocol/index';
+import { tryItOf } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 import { motionOf } from '../../run/motion';
 import { OVERVIEW_COLUMNS } from '../../run/shown-run.svelte';
@@ -63,7 +64,7 @@ export class TimeZoom {
   /** The zoom lasts through a run's branches and drafts, and through the positions of a Try it. */
   private get familyId(): string {
     const { run } = this.context.session;
-    return run?.tryIt?.key ?? run?.family[0]?.runId ?? run?.draftOf ?? run?.runId ?? '';
+    return tryItOf(run)?.key ?? run?.family[0]?.runId ?? run?.draftOf ?? run?.runId ?? '';
   }
 
   private get playheadMs(): Ms {

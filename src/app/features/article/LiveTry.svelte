@@ -21,7 +21,7 @@
   });
 </script>
 
-{#if run?.tryIt && moment !== null}
+{#if run?.kind === 'tryIt' && moment !== null}
   <TryLayout {run} {moment} headline={run.tryIt.result.headline} hint={discovery.hint}>
     <TryPanel tryIt={run.tryIt} isCompact />
   </TryLayout>

@@ -24,7 +24,7 @@
   const { toast } = getUiContext();
   type Tab = 'steps' | 'commands' | 'try' | 'ending' | 'details';
   let chosenTab = $state<Tab>('steps');
-  const isTrying = $derived((session.run?.tryIt ?? null) !== null);
+  const isTrying = $derived(session.run?.kind === 'tryIt');
   /** The other tabs are about the lesson's own run. */
   const tab = $derived(isTrying ? 'try' : chosenTab);
   const problems = $derived(editor.review.problems.filter(({ kind }) => kind !== 'invariant'));

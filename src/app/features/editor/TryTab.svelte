@@ -48,7 +48,7 @@
   <TryForm {editor} {tryIt} {offers} />
   <p class="fine">{t().existingHint}</p>
   <footer>
-    {#if !session.run?.tryIt}
+    {#if session.run?.kind !== 'tryIt'}
       <button type="button" class="primary" onclick={editor.showTryIt}>{t().show}</button>
     {/if}
     <button type="button" onclick={remove}>{t().remove}</button>

@@ -1,4 +1,5 @@
 import type { RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { readSaved, removeSaved, writeSaved } from '../../ui/local-storage';
 
 const STORAGE_KEY = 'isrscope.editor';
@@ -9,7 +10,7 @@ class Editing {
 
   /** The id of the edited lesson if this is its run; otherwise null. */
   lessonOf(run: RunInfo | null): string | null {
-    return run?.isOwn === false && run.scenarioId === this.lessonId ? this.lessonId : null;
+    return run !== null && !isOwn(run) && run.scenarioId === this.lessonId ? this.lessonId : null;
   }
 
   open(lessonId: string): void {

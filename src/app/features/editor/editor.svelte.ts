@@ -7,6 +7,7 @@ import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import { TRY_LABEL, tryLabel } from '#input/try-position';
 import { optionsOf, valuesOf } from '#lessons/try-it/try-it';
 import type { EditedLesson, LessonReview } from '#worker/protocol/lessons';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 import { RejectedRequest } from '../../run/simulator';
 import { editing } from './editing.svelte';
@@ -131,7 +132,7 @@ export class LessonEditor {
     const { session } = this.context;
     const { id: scenarioId, tryIt } = this.saved.lesson;
     if (tryIt === undefined) return;
-    const shown = session.run?.tryIt;
+    const shown = tryItOf(session.run);
     const stays =
       shown &&
       valuesOf(tryIt.slider).includes(shown.value) &&
@@ -279,8 +280,9 @@ export class LessonEditor {
   ): Promise<void> {
     const { session } = this.context;
     const { lesson, runId, review } = this.saved;
-    if (session.run?.isOwn !== false || session.run.scenarioId !== shownId) return;
-    if (session.run.tryIt && lesson.tryIt && commandNumber === undefined) return this.showTryIt();
+    if (session.run === null || isOwn(session.run) || session.run.scenarioId !== shownId) return;
+    if (session.run.kind === 'tryIt' && lesson.tryIt && commandNumber === undefined)
+      return this.showTryIt();
     const last = review.commands.at(-1)?.frame ?? 0;
     const frame =
       commandNumber === undefined ? undefined : (review.commands[commandNumber]?.frame ?? last);

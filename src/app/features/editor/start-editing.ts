@@ -1,12 +1,13 @@
 import { isOwnLessonId } from '#lessons/user-lesson';
 import type { RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 import { editing } from './editing.svelte';
 import t from '#texts/editor-menu';
 
 /** What {@link startEditing} does for a run, as a menu item. */
 export function editActionName(run: RunInfo | null): string {
-  if (run?.isOwn !== false) return t().turnIntoLesson;
+  if (run === null || isOwn(run)) return t().turnIntoLesson;
   return isOwnLessonId(run.scenarioId ?? '') ? t().editLesson : t().editCopy;
 }
 
@@ -16,7 +17,7 @@ export async function startEditing({ session, player }: RunContext): Promise<voi
   await session.attempt(async () => {
     const { run, index } = session;
     if (run === null) return;
-    const source = run.isOwn ? null : run.scenarioId;
+    const source = isOwn(run) ? null : run.scenarioId;
     if (source !== null && isOwnLessonId(source)) {
       editing.open(source);
       return;

@@ -2,6 +2,7 @@
   import t from '#texts/embed-dialog';
   import { tryLabelAt } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
+  import { isOwn } from '#worker/protocol/run-kind';
   import { phoneStageHeight } from '../../drawing/layout';
   import Dialog from '../../ui/Dialog.svelte';
   import LinkWarning from '../../ui/LinkWarning.svelte';
@@ -57,14 +58,14 @@
   let scenarioId = $state<string | null>(null);
   let isTooLarge = $state(false);
   void session.attempt(async () => {
-    const id = (run.tryIt && run.scenarioId) ?? run.runId;
+    const id = (run.kind === 'tryIt' ? run.scenarioId : null) ?? run.runId;
     scenarioId = (await session.request({ type: 'portableId', id, frame: null })).id;
     isTooLarge = scenarioId === null;
   });
 
   const { index } = $derived(session);
   const isDeck = $derived(host === 'deck');
-  const isProjected = $derived(switches.projector && run.tryIt === null);
+  const isProjected = $derived(switches.projector && run.kind !== 'tryIt');
   /** A presentation always has its stage, and besides that only a caption. */
   const offeredParts: readonly Part[] = $derived(isProjected ? ['sentence'] : PARTS);
   const parts = $derived(
@@ -74,21 +75,21 @@
   );
   const resizes = $derived(switches.resize && !isDeck && !isProjected);
   const startsAtFirstStep = $derived(
-    run.tryIt === null && (isDeck || from !== null || to !== null),
+    run.kind !== 'tryIt' && (isDeck || from !== null || to !== null),
   );
   /** The caption has the questions and the Next button. The panel asks in any case. */
   const offered = $derived({
     questions: run.questions.length > 0 && parts.includes('sentence') && !parts.includes('panel'),
     tryIt:
       run.hasTryIt &&
-      !run.isOwn &&
+      !isOwn(run) &&
       !isProjected &&
       parts.includes('sentence') &&
       parts.includes('stage'),
   });
   const asksQuestions = $derived(offered.questions && switches.questions);
   const stageHeight = $derived(phoneStageHeight(run.config.brokers.length, detail.internals, run));
-  const startsAtTryIt = $derived(run.tryIt !== null && start !== 'opening');
+  const startsAtTryIt = $derived(run.kind === 'tryIt' && start !== 'opening');
   const height = $derived(
     wantedHeight ??
       String(
@@ -102,7 +103,7 @@
   const isOrigin = $derived(origin === '' || originOf(origin) !== null);
   const at = $derived.by(() => {
     if (startsAtFirstStep) return null;
-    if (run.tryIt !== null && start !== 'opening')
+    if (run.kind === 'tryIt' && start !== 'opening')
       return tryLabelAt(run.tryIt, start === 'frame' ? index : null);
     if (start === 'frame') return index;
     return start === 'step' ? (narrative.reachedStep?.label ?? null) : null;
@@ -169,7 +170,7 @@
   </label>
 {/snippet}
 
-<Dialog title={run.isOwn ? t().embedThisRun : t().embedThisScenario} {onclose}>
+<Dialog title={isOwn(run) ? t().embedThisRun : t().embedThisScenario} {onclose}>
   {#if isTooLarge}<p role="alert">{t().tooLarge}</p>{:else}<p>
       {isDeck ? t().deckIntroduction : t().introduction}
     </p>{/if}
@@ -209,7 +210,7 @@
       </small>{/if}
   </fieldset>
   <div class="cards">
-    {#if !run.isOwn && run.tryIt === null && run.steps.length > 1}<EmbedRange
+    {#if !isOwn(run) && run.kind !== 'tryIt' && run.steps.length > 1}<EmbedRange
         steps={run.steps}
         bind:from
         bind:to
@@ -224,10 +225,10 @@
           }}
         >
           <option value="frame">{t().thisFrame(index)}</option>
-          {#if narrative.reachedStep !== null && !run.isOwn}<option value="step">
+          {#if narrative.reachedStep !== null && !isOwn(run)}<option value="step">
               {t().thisStep(narrative.reachedStep.name)}
             </option>{/if}
-          <option value="opening">{run.isOwn ? t().firstFrame : t().defaultStart}</option>
+          <option value="opening">{isOwn(run) ? t().firstFrame : t().defaultStart}</option>
         </select>
       </label>
     {/if}
@@ -319,7 +320,7 @@
     </label>
   </div>
   <div>
-    {#if run.tryIt === null}{@render checkbox('projector', t().projector)}{/if}
+    {#if run.kind !== 'tryIt'}{@render checkbox('projector', t().projector)}{/if}
     {#if offered.questions}{@render checkbox('questions', t().questions)}{/if}
     {#if offered.tryIt}{@render checkbox('tryIt', t().tryIt)}{/if}
     {#if !isDeck && !isProjected}{@render checkbox('resize', t().resize)}{/if}

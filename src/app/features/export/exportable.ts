@@ -1,6 +1,7 @@
 import { readyMadeTalk } from '#content/talks/talks';
 import { stemOf } from '#i18n/file-name';
 import type { ComparisonInfo, ComparisonSource, RunInfo, StepInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { playlistToShow } from '#present/playlists/find-playlist';
 import type { DeckSubject } from '#video/slides/deck';
 import { comparisonSubject, runSubject, type VideoSubject } from '#video/subject';
@@ -57,7 +58,7 @@ export function warningsOf({ deck, toolSlides = [] }: Exportable, format: Export
 /** `step` is the one at the playhead. */
 export function runToExport(session: Session, run: RunInfo, step: StepInfo | null): Exportable {
   return {
-    fileName: run.isOwn ? stemOf(run.title, 'run') : fileStemOf(run),
+    fileName: isOwn(run) ? stemOf(run.title, 'run') : fileStemOf(run),
     saved: () => subjectOfRun(session, run),
     deck: { run },
     video: runSubject(session, run, step),

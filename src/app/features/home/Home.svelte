@@ -13,6 +13,7 @@
   import t from '#texts/home';
   import { OrderPlayer } from './order-player.svelte';
   import { positionText } from './position';
+  import { isOwn } from '#worker/protocol/run-kind';
 
   interface Props {
     readonly progress: LessonProgress;
@@ -36,7 +37,9 @@
     async () => (await session.request({ type: 'lastVisit' })).visit,
   );
   const visit = $derived(
-    session.run === null ? stored.value : { ...session.run, frame: session.index },
+    session.run === null
+      ? stored.value
+      : { ...session.run, isOwn: isOwn(session.run), frame: session.index },
   );
   /** The course's button leads to the first lesson that is not finished, or else to the recap. */
   const main = $derived.by(() => {

@@ -19,7 +19,7 @@
   }
   const { entry, progress, excerpt = null }: Props = $props();
   const { session } = getRunContext();
-  const open = $derived(session.run?.isOwn === false && !session.run.tryIt ? session.run : null);
+  const open = $derived(session.run?.kind === 'scenario' ? session.run : null);
   const isOpen = $derived(open?.scenarioId === entry.id);
   const counterpart = $derived(counterpartOf(entry.id));
 
@@ -55,7 +55,7 @@
   </span>
 </a>
 {#if counterpart !== undefined}
-  {@const run = { runId: entry.id, scenarioId: entry.id, isOwn: false }}
+  {@const run = { runId: entry.id, scenarioId: entry.id, kind: 'scenario' as const }}
   <a class="comparison" href={comparisonHash(run, counterpart)}>{t().sideBySide}</a>
 {/if}
 

@@ -1,5 +1,6 @@
 import { untrack } from 'svelte';
 import type { OwnLessons } from '#worker/protocol/lessons';
+import { isOwn } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 import t from '#texts/my-lessons';
 
@@ -39,7 +40,7 @@ export class OwnLessonList {
     const { session, notify } = this.context;
     await this.change(async () => {
       // Otherwise the page would still offer to go back to the deleted lesson.
-      if (session.run?.isOwn === false && session.run.scenarioId === id) {
+      if (session.run !== null && !isOwn(session.run) && session.run.scenarioId === id) {
         const scenarioId = session.catalogue?.chapters[0]?.scenarios[0]?.id ?? '';
         await session.open({ type: 'openScenario', scenarioId, at: 0 });
       }

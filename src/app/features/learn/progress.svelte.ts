@@ -32,8 +32,9 @@ export class LessonProgress {
 
   /** Notes the goals that the user's part of a run has met up to a position. Live play computes further ahead. */
   sawGoals(run: RunInfo | null, position: number): void {
+    if (run?.kind !== 'sandbox') return;
     const goals = SANDBOX_GOALS.filter(
-      (goal) => position >= (run?.goals[goal] ?? Infinity) && !this.metGoals.includes(goal),
+      (goal) => position >= (run.goals[goal] ?? Infinity) && !this.metGoals.includes(goal),
     );
     if (goals.length > 0) this.work.update(GOALS_KEY, (met) => joinWords(met, ...goals));
   }
@@ -42,10 +43,10 @@ export class LessonProgress {
   readonly saw = (run: RunInfo | null, index: number): void => {
     const scenarioId = run?.scenarioId ?? null;
     if (run === null || scenarioId === null) return;
-    if (run.attemptId !== null && index >= (run.conclusion?.solvedAt ?? Infinity))
+    if (run.kind === 'attempt' && index >= (run.conclusion?.solvedAt ?? Infinity))
       this.work.update(SOLVED_KEY, (solved) => joinWords(solved, scenarioId));
     // Every save of a served file would add an entry.
-    if (run.isOwn || run.tryIt || isServedLessonId(scenarioId)) return;
+    if (run.kind !== 'scenario' || isServedLessonId(scenarioId)) return;
     const before = fieldsOf(this.work.read(PROGRESS_KEY))[scenarioId];
     if (before === 'finished') return;
 

@@ -6,13 +6,13 @@ import { LessonProgress } from './progress.svelte';
 const lesson = (scenarioId: string) =>
   ({
     scenarioId,
-    isOwn: false,
-    attemptId: null,
+    kind: 'scenario',
     frames: 10,
     steps: [],
     conclusion: { solvedAt: 9 },
   }) as unknown as RunInfo;
-const attempt = (scenarioId: string) => ({ ...lesson(scenarioId), isOwn: true, attemptId: 'x' });
+const attempt = (scenarioId: string) =>
+  ({ ...lesson(scenarioId), kind: 'attempt', attemptId: 'x' }) as RunInfo;
 
 test('two tabs keep each other’s progress, which shows once it is stored', async () => {
   const { openTab } = profileWith();

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { paragraph } from '#i18n/words';
   import t from '#texts/lesson-ending';
+  import Told from '../story/Told.svelte';
   import { getRunContext } from '../../run/context';
   import ChallengeVerdict from './ChallengeVerdict.svelte';
   import FurtherReading from './FurtherReading.svelte';
@@ -26,13 +27,8 @@
 {#if conclusion !== null}
   <div class="stack" data-testid="conclusion">
     <div role="status">
-      <h2>
-        {#if isSolved && isStored}
-          <span class="kicker solved">{t().solvedLead}</span> {conclusion.success}
-        {:else}
-          <span class="kicker">{t().challengeLead}</span> {conclusion.task}
-        {/if}
-      </h2>
+      {#if isSolved && isStored}<Told lead={t().solvedLead} text={conclusion.success} tone="ok" />
+      {:else}<Told lead={t().challengeLead} text={conclusion.task} />{/if}
     </div>
     {#if parts.length > 1 || conclusion.hasSolution}<GoalChecklist {parts} {done} />{/if}
     {#if isSolved}
@@ -49,12 +45,3 @@
     {/if}
   </div>
 {/if}
-
-<style>
-  h2 {
-    --headline: calc(var(--reading) + 2px);
-  }
-  .solved {
-    color: var(--ok);
-  }
-</style>

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { capitalized } from '#i18n/words';
   import type { RunInfo, Verdict } from '#worker/protocol/index';
+  import { isOwn } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import t from '#texts/lesson-ending';
   import ChallengeHint from './ChallengeHint.svelte';
@@ -17,9 +18,7 @@
   let known = $state.raw<{ run: RunInfo; verdict: Verdict | null } | null>(null);
 
   const isRunning = $derived((player.playing && !hasMoves) || commands.isSettling);
-  const attempt = $derived(
-    session.run?.isOwn === true && !isRunning && !hasMoves ? session.run : null,
-  );
+  const attempt = $derived(isOwn(session.run) && !isRunning && !hasMoves ? session.run : null);
   const verdict = $derived(known?.run === attempt ? known.verdict : null);
   const isEarlier = $derived(attempt !== null && session.index < attempt.endsFrom);
   const position = $derived(`${session.run?.runId ?? ''} ${session.lastFrame} ${nudge}`);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import t from '#texts/lesson-ending';
+  import Told from '../story/Told.svelte';
   import FurtherReading from './FurtherReading.svelte';
   import type { LessonEnding } from './lesson-ending.svelte';
 
@@ -8,13 +9,7 @@
 
 <div class="stack" data-testid="conclusion">
   <div role="status">
-    <h2><span class="kicker">{t().takeawayLead}</span> {ending.conclusion?.takeaway}</h2>
+    <Told lead={t().takeawayLead} text={ending.conclusion?.takeaway ?? ''} />
   </div>
   <FurtherReading {ending} />
 </div>
-
-<style>
-  h2 {
-    --headline: calc(var(--reading) + 2px);
-  }
-</style>

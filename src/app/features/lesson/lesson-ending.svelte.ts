@@ -4,6 +4,7 @@ import { TRY_LABEL } from '#input/try-position';
 import { isOwnLessonId, isUserLessonId } from '#lessons/user-lesson';
 import t from '#texts/lesson-ending';
 import type { ConclusionInfo, ExerciseSummary, Invitation } from '#worker/protocol/index';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import { ENTRY_LOOKS, STEP_LOOKS } from '../../drawing';
 import type { ActiveExercise } from '../../run/active-exercise.svelte';
 import type { RunContext } from '../../run/context';
@@ -44,7 +45,10 @@ export class LessonEnding {
     const hasPrompt = prompts.current !== null || this.part !== null || this.exercise.task !== null;
     if (hasPrompt || diagram.current !== 'stage' || player.playing || player.dragging)
       return undefined;
-    return session.run?.invitations.find(({ frame }) => frame === session.restsAt);
+    const { run, restsAt } = session;
+    return run?.kind === 'scenario'
+      ? run.invitations.find(({ frame }) => frame === restsAt)
+      : undefined;
   });
 
   /** Those of MiniKafka's chapter that start from this lesson. */
@@ -61,7 +65,7 @@ export class LessonEnding {
     const takeaway = { name: t().takeawayLine, open: this.openTakeaway };
     if (run?.kind === 'tryIt') {
       const steps = { name: t().stepsLine, look: STEP_LOOKS.open, open: this.openLastStep };
-      return run.tryIt!.hasConclusion ? [steps, takeaway] : [steps];
+      return run.tryIt.hasConclusion ? [steps, takeaway] : [steps];
     }
     const isAtTakeaway = this.part === 'takeaway';
     const look = isAtTakeaway ? ENTRY_LOOKS.tryIt : undefined;
@@ -96,7 +100,7 @@ export class LessonEnding {
   /** The frame runs this in an effect, so that replaying a lesson shows its narration again. */
   readonly resetWhenLeft = (): void => {
     if (!this.atLastStep) this.wantsTakeaway = false;
-    const isReplaying = this.context.session.run?.isOwn === false && this.part !== 'challenge';
+    const isReplaying = !isOwn(this.context.session.run) && this.part !== 'challenge';
     if (isReplaying && this.exercise.id === this.scenarioId) this.exercise.stop();
   };
 
@@ -147,7 +151,7 @@ export class LessonEnding {
     const onshown = (): void => {
       void session.seek(session.lastFrame).then(() => (this.wantsTakeaway = wantsTakeaway));
     };
-    const at = session.run?.tryIt?.lastStep;
+    const at = tryItOf(session.run)?.lastStep;
     if (at === undefined) onshown();
     else void session.open({ type: 'openScenario', scenarioId, at }, { onshown });
   }

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { foreign } from '#i18n/format';
   import type { RunInfo } from '#worker/protocol/index';
+  import { isOwn } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import lessonEnding from '#texts/lesson-ending';
   import Figure from './HandoutFigure.svelte';
@@ -21,7 +22,7 @@
   let showsAnswers = $state(true);
   let isLoading = $state(false);
   const remaining = $derived(run.steps.length - figures.length);
-  const takeaway = $derived(run.isOwn ? undefined : run.conclusion?.takeaway);
+  const takeaway = $derived(isOwn(run) ? undefined : run.conclusion?.takeaway);
 
   async function loadMore(): Promise<void> {
     const moments = slideMoments(session, run);
@@ -47,7 +48,7 @@
     {isLoading}
     bind:showsAnswers
   />
-  {#if !run.isOwn}<LinkWarning />{/if}
+  {#if !isOwn(run)}<LinkWarning />{/if}
   {#each figures as figure, index (index)}
     <Figure
       {figure}
@@ -62,7 +63,7 @@
   {:else if remaining === 0 && showsAnswers && takeaway !== undefined}
     <p class="takeaway">{lessonEnding().takeaway(takeaway)}</p>
   {/if}
-  <HandoutLinks runs={run.isOwn ? [] : [run]} />
+  <HandoutLinks runs={isOwn(run) ? [] : [run]} />
 </article>
 
 <style>

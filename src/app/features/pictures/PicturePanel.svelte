@@ -2,6 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { tryLabelAt } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
+  import { tryItOf } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import { fileStemOf } from '../../run/file-stem';
   import { saveFile } from '../../run/run-files';
@@ -33,7 +34,7 @@
     ]),
   );
   // An exported Try it has its rule, whether or not that has been found.
-  const caption = (session.run?.tryIt && context.caption.step?.text) ?? context.caption.text;
+  const caption = (tryItOf(session.run) && context.caption.step?.text) ?? context.caption.text;
   let hasCaption = $state(readSaved(CAPTION_SETTING) !== 'off');
   let isDark = $state(getComputedStyle(document.documentElement).colorScheme === 'dark');
   let preview = $state<HTMLElement>();
@@ -46,7 +47,7 @@
   }
 
   async function download(format: Format): Promise<void> {
-    const position = run.tryIt === null ? index : tryLabelAt(run.tryIt, index);
+    const position = run.kind !== 'tryIt' ? index : tryLabelAt(run.tryIt, index);
     const name = `${fileStemOf(run)}-${position}.${format.toLowerCase()}`;
     try {
       saveFile(name, await fileOf(format));

@@ -48,14 +48,14 @@
       // Each position of a Try it is a run of its own, with one step.
       const isTry = readTryPosition(beat) !== null;
       const isOpen =
-        (!isTry && session.run?.scenarioId === scenarioId && session.run.tryIt === null) ||
+        (!isTry && session.run?.scenarioId === scenarioId && session.run.kind !== 'tryIt') ||
         (await session.open({
           type: isTry ? 'openScenario' : 'copyScenario',
           scenarioId,
           at: beat,
         }));
       const { run } = session;
-      const step = run?.steps.find(({ label }) => run.tryIt !== null || label === beat);
+      const step = run?.steps.find(({ label }) => run.kind === 'tryIt' || label === beat);
       if (!isOpen || run === null || step === undefined) return;
       const moments = slideMoments(session, run);
       const figure = await loadFigure({ session, moments }, run, step);

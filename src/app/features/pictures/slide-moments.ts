@@ -12,7 +12,7 @@ export const SLIDE_STAGE = { ...PROJECTOR_STAGE, scale: presentationScale(PROJEC
 
 /** The frames of the open run, with as many offsets as a slide shows. */
 export function slideMoments(session: Session, run: RunInfo): Moments {
-  if (run.tryIt !== null) return figureMoments(session, run);
+  if (run.kind === 'tryIt') return figureMoments(session, run);
   return new Moments(session, stageColumns({ ...SLIDE_STAGE, brokers: run.config.brokers }));
 }
 

@@ -8,6 +8,7 @@
   import RecordsTable from './RecordsTable.svelte';
   import StoredLogs from './StoredLogs.svelte';
   import { TablePosition } from './table-position.svelte';
+  import { tryItOf } from '#worker/protocol/run-kind';
 
   const { run, moment }: PanelProps = $props();
   const { session } = getRunContext();
@@ -15,7 +16,7 @@
   let shown = $state<'records' | 'fetches'>('records');
   const frame = $derived(shownFrame(moment).index);
   /** Dragging a fault or a slider passes through many runs, in which the user keeps their place. */
-  const subject = $derived(`${run.tryIt?.key ?? run.draftOf ?? run.runId} ${session.partition}`);
+  const subject = $derived(`${tryItOf(run)?.key ?? run.draftOf ?? run.runId} ${session.partition}`);
   const position = $derived.by(() => {
     // Another run or partition does not keep the scroll position.
     subject;

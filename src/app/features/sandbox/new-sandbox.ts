@@ -60,6 +60,6 @@ export function withKeys(
 }
 
 /** Whether a run writes and reads by itself in live play, and belongs to no scenario. */
-export function isLiveSandbox({ scenarioId, capabilities, config }: RunInfo): boolean {
-  return scenarioId === null && ('clients' in config || !capabilities.network);
+export function isLiveSandbox({ kind, capabilities, config }: RunInfo): boolean {
+  return kind === 'sandbox' && ('clients' in config || !capabilities.network);
 }

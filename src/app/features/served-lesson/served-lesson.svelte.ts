@@ -2,6 +2,7 @@ import { FileError } from '#files/file-error';
 import { isServedLessonId } from '#input/served-lesson';
 import { TRY_LABEL, tryLabelAt } from '#input/try-position';
 import type { RunInfo, ScenarioSummary, StepInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 import { scenarioOf } from '../../run/scenario-of';
 import { RejectedRequest } from '../../run/simulator';
@@ -74,7 +75,7 @@ export class ServedLesson {
   /** Remembers the steps of the version on screen. Run this in an effect. */
   readonly noteSteps = (): void => {
     const { run } = this.context.session;
-    if (run === null || run.tryIt !== null || !isVersion(run)) return;
+    if (run === null || run.kind === 'tryIt' || !isVersion(run)) return;
     this.stepsOf.set(
       run.scenarioId ?? '',
       run.steps.filter(({ automatic }) => automatic === undefined),
@@ -128,10 +129,10 @@ export class ServedLesson {
     const { session, player, prompts } = this.context;
     const { partition } = session;
     const staysInTryIt =
-      run.tryIt !== null && newest.steps.some(({ label }) => label === TRY_LABEL);
+      run.kind === 'tryIt' && newest.steps.some(({ label }) => label === TRY_LABEL);
     const at = staysInTryIt
       ? tryLabelAt(run.tryIt, null)
-      : this.stepIn(newest, run.scenarioId ?? '', run.tryIt === null ? session.index : Infinity);
+      : this.stepIn(newest, run.scenarioId ?? '', run.kind !== 'tryIt' ? session.index : Infinity);
     player.stop();
     const onshown = (): void => {
       if (prompts.current === 'question') prompts.turn(-1);
@@ -160,6 +161,6 @@ export class ServedLesson {
 }
 
 /** Whether a run shows a version of the file. A branch is the user's, and a what-if is replaced once it has ended. */
-function isVersion({ scenarioId, isOwn, whatIf }: RunInfo): boolean {
-  return isServedLessonId(scenarioId) && !isOwn && !whatIf;
+function isVersion(run: RunInfo): boolean {
+  return isServedLessonId(run.scenarioId) && !isOwn(run);
 }

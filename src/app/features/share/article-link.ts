@@ -6,6 +6,7 @@ import { stepSection, TRY_SECTION } from '#input/article-link';
 import { articlePath } from '#input/article-path';
 import { isUserLessonId } from '#lessons/user-lesson';
 import type { RunContext } from '../../run/context';
+import { isOwn } from '#worker/protocol/run-kind';
 
 export function isArticleTranslated(scenarioId: string): boolean {
   return (
@@ -23,10 +24,10 @@ export function articleOf(scenario: { modelId: string; scenarioId: string }): st
 /** The section of an article that describes the step at the playhead. Null for the user's own runs and lessons. */
 export function currentSectionLink({ session, narrative }: RunContext): string | null {
   if (session.run === null) return null;
-  const { modelId, scenarioId, isOwn, tryIt } = session.run;
-  if (scenarioId === null || isUserLessonId(scenarioId) || isOwn) return null;
+  const { modelId, scenarioId, kind } = session.run;
+  if (scenarioId === null || isUserLessonId(scenarioId) || isOwn(session.run)) return null;
   const article = articleOf({ modelId, scenarioId });
-  if (tryIt !== null) return `${article}#${TRY_SECTION}`;
+  if (kind === 'tryIt') return `${article}#${TRY_SECTION}`;
   const step = narrative.step ?? narrative.reachedStep;
   return step === null ? article : `${article}#${stepSection(step.label)}`;
 }

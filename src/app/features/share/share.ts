@@ -11,6 +11,7 @@ import { downloadLesson } from '../editor/download';
 import { editing } from '../editor/editing.svelte';
 import { articleOf } from './article-link';
 import t from '#texts/share';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 
 /**
  * Copies a link to the current frame that works in any browser, or offers a file if the run is too large. A built-in
@@ -23,10 +24,11 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
   await session.settled();
   const { run } = session;
   if (run === null) return;
-  const { runId, modelId, scenarioId, isOwn, tryIt } = run;
+  const { runId, modelId, scenarioId } = run;
+  const tryIt = tryItOf(run);
   // An author's playhead is wherever the last edit was, also after Done, and usually past the questions.
   const playhead = Math.min(Math.ceil(session.wanted), session.lastFrame);
-  const isAuthor = !isOwn && isOwnLessonId(scenarioId ?? '');
+  const isAuthor = !isOwn(run) && isOwnLessonId(scenarioId ?? '');
   const skipsQuestion = isAuthor && run.questions.some(({ askedAt }) => askedAt < playhead);
   const opensAtStart = tryIt === null && (skipsQuestion || editing.lessonOf(run) !== null);
   const frame = opensAtStart ? 0 : playhead;
@@ -34,11 +36,11 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
     const shared = tryIt === null ? { id: runId, frame } : { id: scenarioId ?? '', frame: null };
     const { id } = await session.request({ type: 'portableId', ...shared });
     if (id === null) {
-      notify(isOwn ? t().runTooLarge : t().lessonTooLarge, {
+      notify(isOwn(run) ? t().runTooLarge : t().lessonTooLarge, {
         label: t().saveAsFile,
         run: () => {
           ui.toast.dismiss();
-          if (isOwn || scenarioId === null) runs.exportRun(runId);
+          if (isOwn(run) || scenarioId === null) runs.exportRun(runId);
           else void downloadLesson(session, scenarioId);
         },
       });

@@ -14,7 +14,7 @@ test('a branch of a user’s lesson keeps the lesson’s captions in a browser t
   await author.open({ type: 'openScenario', scenarioId: id, at: 'elected' });
   await author.perform({ type: 'advanceClock', ms: 100 });
   const branch = defined(author.run);
-  expect([branch.isOwn, branch.steps[2]?.label]).toEqual([true, 'elected']);
+  expect([branch.kind, branch.steps[2]?.label]).toEqual(['branch', 'elected']);
 
   const { simulator } = realSimulator();
   const route = parseRoute((await addSubject(simulator, await subjectOfRun(author, branch))).hash);

@@ -4,14 +4,15 @@ import type { Playlist } from '#lessons/playlist';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { playlistFileOf } from '#present/playlists/carried-lessons';
 import type { RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { withPublicLinks } from '#files/slide-link';
 import type { Session } from '../../run/session.svelte';
 import { publicLink } from '../../ui/page-link';
 
 /** The user's run, or else the lesson that the run plays. Rejects with RejectedRequest. */
 export async function subjectOfRun(session: Session, run: RunInfo): Promise<ExportSubject> {
-  const { title, modelId, scenarioId, runId, isOwn } = run;
-  if (isOwn || scenarioId === null) {
+  const { title, modelId, scenarioId, runId } = run;
+  if (isOwn(run) || scenarioId === null) {
     const { text } = await session.request({ type: 'exportRun', runId });
     const { id } = await session.request({ type: 'portableId', id: runId, frame: 0 });
     return { kind: 'run', title, modelId, text, shareCode: id ?? undefined };

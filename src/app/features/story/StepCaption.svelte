@@ -4,27 +4,21 @@
   import t from '#texts/caption';
   import type { RunInfo } from '#worker/protocol/index';
   import { StepCode } from '../../drawing';
-  import { captionText, withUnitsJoined } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
+  import Told from './Told.svelte';
 
   /** What the stage shows, as a headline and its reason. While a step plays, only its name. */
   const { run }: { run: RunInfo } = $props();
   const { caption, story } = getRunContext();
-  /** A headline with more characters than this gets the size of running text. */
-  const LONG_HEADLINE = 110;
-
-  const { headline, explanation } = $derived(captionText(withUnitsJoined(caption.text)));
   const code = $derived(caption.isAhead ? undefined : caption.step?.code);
 </script>
 
 <div
   class:ahead={caption.isAhead}
-  style:--headline={headline.length > LONG_HEADLINE ? 'var(--reading)' : undefined}
   data-testid="caption-text"
   lang={caption.step === null ? undefined : foreign(run.language)}
 >
-  {#if headline !== ''}<h2>{headline}</h2>{/if}
-  <p>{explanation}</p>
+  <Told text={caption.text} />
 </div>
 {#if code !== undefined}<StepCode {...code} />{/if}
 {#if story.awaited !== null}
@@ -37,14 +31,6 @@
 <style>
   .ahead {
     color: var(--ink2);
-  }
-  p {
-    color: var(--ink2);
-    font-size: var(--reading);
-    line-height: 1.45;
-  }
-  p:not(:empty) {
-    margin-top: 0.4em;
   }
   button {
     justify-self: start;

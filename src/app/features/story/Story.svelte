@@ -33,8 +33,10 @@
   const { run, entry, links = [], isFolded, onpick }: Props = $props();
   const { session, player, caption, predictions, prompts } = getRunContext();
 
-  // A Try it has one step, which its entry tells.
-  const steps = $derived(run.kind === 'tryIt' ? [] : shownSteps(session));
+  // A Try it has one step, which its entry tells, and a sandbox's opening has nothing to tell.
+  const steps = $derived(
+    run.kind === 'tryIt' ? [] : shownSteps(session).slice(run.kind === 'sandbox' ? 1 : 0),
+  );
   const lines = $derived(storyLines(steps, run.questions));
   const asked = $derived(
     prompts.current === 'guess' ? (predictions.played?.question ?? null) : prompts.question,

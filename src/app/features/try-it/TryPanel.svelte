@@ -348,6 +348,9 @@
   .try-it:has(.outcome) {
     --headline: var(--reading);
     --row-height: 30px;
+    .chart {
+      flex-basis: clamp(150px, 100dvh - 600px, 280px);
+    }
   }
   .brief {
     :is(.key, .chart, .others) {

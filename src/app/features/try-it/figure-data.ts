@@ -19,10 +19,11 @@ export interface ChartedTry {
 /** Runs every position that the chart still lacks. Null for a run that belongs to no Try it. */
 export async function chartedTry(
   session: Session,
-  { tryIt, scenarioId }: RunInfo,
+  run: RunInfo,
   signal?: AbortSignal,
 ): Promise<ChartedTry | null> {
-  if (tryIt === null || scenarioId === null) return null;
+  if (run.kind !== 'tryIt' || run.scenarioId === null) return null;
+  const { tryIt, scenarioId } = run;
   const { option } = tryIt;
   for (;;) {
     signal?.throwIfAborted();

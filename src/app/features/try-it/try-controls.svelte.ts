@@ -2,6 +2,7 @@ import { untrack } from 'svelte';
 import builtCharts from 'virtual:try-charts';
 import { tryLabel } from '#input/try-position';
 import type { TryChart } from '#worker/protocol/index';
+import { tryItOf } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 
 /** A result that takes longer than this is noticeably behind the slider. */
@@ -18,7 +19,7 @@ export class TryControls {
   wanted = $state.raw<Position | null>(null);
   isLate = $state(false);
   private readonly key: string | undefined = $derived.by(
-    () => this.context.session.run?.tryIt?.key,
+    () => tryItOf(this.context.session.run)?.key,
   );
 
   constructor(private readonly context: Pick<RunContext, 'session' | 'player' | 'discovery'>) {}
@@ -60,7 +61,7 @@ export class TryControls {
     discovery.chart = built ?? null;
     await session.attempt(async () => {
       for (;;) {
-        const option = session.run?.tryIt?.option ?? null;
+        const option = tryItOf(session.run)?.option ?? null;
         const { chart } = await session.request({ type: 'tryChart', scenarioId, option });
         if (signal.aborted) return;
         discovery.chart = built ?? chart;

@@ -6,6 +6,7 @@ import { RunPlayer } from '../../run/run-player.svelte';
 import { Session } from '../../run/session.svelte';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { TryControls } from './try-controls.svelte';
+import { tryItOf } from '#worker/protocol/run-kind';
 
 /** Under its own id, because other tests may have charted the lesson already. */
 const scenario = { ...lesson, id: 'uncharted' };
@@ -28,7 +29,7 @@ test('a move is shown while a point of the chart is awaited, and the chart then 
   await computed(1);
 
   await controls.move({ value: 20_000, option: '10000' });
-  expect(session.run?.tryIt?.value).toBe(20_000);
+  expect(tryItOf(session.run)?.value).toBe(20_000);
   expect(session.moment?.frame.view.partition.isr).toEqual([1, 2]);
   expect(discovery.chart).toBeNull();
 

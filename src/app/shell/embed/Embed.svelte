@@ -49,7 +49,7 @@
   const { run, moment } = $derived(session);
   const { scene } = embedding;
   const projector = new Chunk(() => import('./EmbedProjector.svelte'));
-  const isProjected = $derived(given.isProjected && !run?.tryIt);
+  const isProjected = $derived(given.isProjected && run?.kind !== 'tryIt');
   if (untrack(() => isProjected)) projector.load();
   void embedding.start();
 
@@ -135,7 +135,7 @@
   const isLaidOut = $derived(
     !embedding.isLoading &&
       width > 0 &&
-      (!run?.tryIt || !embedding.has('stage') || tryPanel.settled),
+      (run?.kind !== 'tryIt' || !embedding.has('stage') || tryPanel.settled),
   );
   $effect(() => {
     // In a frame with room to spare, only the stage shows that something below it has changed.
@@ -252,7 +252,7 @@
             <MainDiagram {run} {moment} width={stageWidth} height={stageHeight} {phone} />
           {/if}
         </section>
-        {#if run.tryIt !== null}
+        {#if run.kind === 'tryIt'}
           {@const { tryIt } = run}
           <div class="try">
             <ChunkOutlet chunk={tryPanel}>

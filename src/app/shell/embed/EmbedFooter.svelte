@@ -18,7 +18,7 @@
 
 <div class="foot">
   {#if run !== null && !embedding.has('timeline')}
-    {#if embedding.has('stage') && run.tryIt === null}<EmbedScrubber {embedding} />{/if}
+    {#if embedding.has('stage') && run.kind !== 'tryIt'}<EmbedScrubber {embedding} />{/if}
     <button
       type="button"
       class="play"

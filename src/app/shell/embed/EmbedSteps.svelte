@@ -3,6 +3,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { TRY_LABEL } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
+  import { isOwn } from '#worker/protocol/run-kind';
   import t from '#texts/embed';
   import { getRunContext } from '../../run/context';
   import lessonEnding from '#texts/lesson-ending';
@@ -14,19 +15,19 @@
   const { session, player } = getRunContext();
 
   const stops = $derived(framesOfStops(embedding.scene.stops));
-  const atStart = $derived(run.tryIt === null && session.position === stops[0]);
-  const hasStepsLeft = $derived(run.tryIt === null && session.position < (stops.at(-1) ?? 0));
+  const atStart = $derived(run.kind !== 'tryIt' && session.position === stops[0]);
+  const hasStepsLeft = $derived(run.kind !== 'tryIt' && session.position < (stops.at(-1) ?? 0));
   const isTryItNext = $derived(
     !hasStepsLeft &&
-      run.tryIt === null &&
+      run.kind !== 'tryIt' &&
       run.hasTryIt &&
-      !run.isOwn &&
+      !isOwn(run) &&
       embedding.offersTryIt &&
       embedding.has('stage'),
   );
 
   function back(): void {
-    if (run.tryIt === null) player.jump(-1);
+    if (run.kind !== 'tryIt') player.jump(-1);
     else void embedding.switchTo(run.tryIt.lastStep);
   }
 
@@ -42,7 +43,7 @@
     {lessonEnding().backButton}
   </button>
   <p role="status" data-testid="step-counter">
-    {run.tryIt === null
+    {run.kind !== 'tryIt'
       ? t().stepCounter(stopNumber(stops, session.position), stops.length)
       : lessonEnding().tryIt}
   </p>

@@ -10,6 +10,7 @@ import type { Language } from '#i18n/languages';
 import { readTryPosition, tryLabelAt } from '#input/try-position';
 import { upgradeLabel } from '#migrations/renamed';
 import type { FrameSentence, RunInfo, StepInfo } from '#worker/protocol/index';
+import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import type { Guess } from '../../run/predictions.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
 import type { Simulator } from '../../run/simulator';
@@ -116,7 +117,8 @@ export class Embedding {
   get hash(): string {
     const { session, diagram } = this.context;
     if (session.run === null) return '';
-    const { modelId, tryIt } = session.run;
+    const { modelId } = session.run;
+    const tryIt = tryItOf(session.run);
     const at = tryIt === null ? session.index : tryLabelAt(tryIt, session.index);
     return withDisplay(scenarioHash({ modelId, scenarioId: this.openId, at }), diagram.display);
   }
@@ -270,7 +272,7 @@ export class Embedding {
     if (run === null) return false;
     if (result.opened) {
       this.offersTryIt = this.given.offersTryIt;
-      this.lessonSteps = run.tryIt === null ? labelledIn(run).map(({ label }) => label) : [];
+      this.lessonSteps = run.kind !== 'tryIt' ? labelledIn(run).map(({ label }) => label) : [];
       this.reportedFrame = this.reportedStep = this.reportedEnds = null;
       this.host.tell({
         type: 'ready',
@@ -293,7 +295,7 @@ export class Embedding {
     // A Try it does not have the steps of its lesson.
     const { range, problems } = rangeOf(
       run?.steps ?? [],
-      run?.tryIt ? { from: null, to: null } : url,
+      run?.kind === 'tryIt' ? { from: null, to: null } : url,
     );
     this.scene.lessonRange = range;
     return problems;
@@ -378,12 +380,12 @@ export class Embedding {
     if (run === null) return;
     const to = upgradeLabel(run.scenarioId ?? '', target);
     const step = labelledIn(run).find(({ label }) => label === to);
-    const isInTryIt = run.tryIt !== null;
+    const isInTryIt = run.kind === 'tryIt';
     // A Try it's own steps may have the labels of the lesson's. The host means those that it was told of.
     const isOnScreen = step !== undefined && !(isInTryIt && this.lessonSteps.includes(to));
     const missing = { field: 'beat', reason: noSuchStep(to, run.scenarioId ?? '') };
     if (isOnScreen) this.context.player.seek(step.frame);
-    else if (isInTryIt || (!run.isOwn && run.hasTryIt && readTryPosition(to) !== null)) {
+    else if (isInTryIt || (!isOwn(run) && run.hasTryIt && readTryPosition(to) !== null)) {
       void this.switchTo(to).then((isOpen) => {
         if (!isOpen) this.reject(missing);
       });

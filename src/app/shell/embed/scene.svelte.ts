@@ -15,11 +15,11 @@ export class EmbeddedScene {
 
   /** A Try it has frames of its own, which are all shown. */
   readonly range: FrameRange = $derived.by(() =>
-    this.context.session.run?.tryIt ? WHOLE_RUN : this.lessonRange,
+    this.context.session.run?.kind === 'tryIt' ? WHOLE_RUN : this.lessonRange,
   );
   readonly stops: readonly Stop[] = $derived.by(() => {
     const { run } = this.context.session;
-    if (run === null || run.tryIt !== null) return [];
+    if (run === null || run.kind === 'tryIt') return [];
     const { first, last } = this.range;
     const stops = stopsOf({
       steps: run.steps,

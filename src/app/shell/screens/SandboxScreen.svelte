@@ -7,7 +7,7 @@
   import type { ScreenProps } from './screen-props';
 
   /** A run of the user's own: its scoreboard, its story and one goal. */
-  const { run, inspector, progress }: ScreenProps = $props();
+  const { run, inspector, progress }: ScreenProps<'sandbox'> = $props();
   const parts = $derived(investigate.module);
   const hasOwnTitle = $derived(run.title !== sandboxTitle(run.modelId, run.config));
 </script>

@@ -12,7 +12,7 @@
   import type { ScreenProps } from './screen-props';
 
   /** A lesson or a scenario as its author wrote it, up to its takeaway. */
-  const { run, inspector, ending, exercise }: ScreenProps = $props();
+  const { run, inspector, ending, exercise }: ScreenProps<'scenario'> = $props();
   const { session } = getRunContext();
   const { dialogs } = getUiContext();
   const isAtTakeaway = $derived(ending.part === 'takeaway');

@@ -11,7 +11,7 @@
   import type { ScreenProps } from './screen-props';
 
   /** One position of a lesson's Try it. */
-  const { run, inspector, ending }: ScreenProps = $props();
+  const { run, inspector, ending }: ScreenProps<'tryIt'> = $props();
   const isEditing = $derived(editing.lessonOf(run) !== null);
 </script>
 
@@ -19,7 +19,7 @@
   <ChunkOutlet chunk={tryPanel}>
     {#snippet children({ default: TryPanel })}
       <TryPanel
-        tryIt={run.tryIt!}
+        tryIt={run.tryIt}
         isCompact
         takesFocus={!isEditing}
         isBrief={(compact.current || isEditing) && !inspector.isOpen}
@@ -37,7 +37,7 @@
   links={ending.links}
   alerts="invariants"
   back={{ label: t().backButton, perform: ending.openLastStep }}
-  next={run.tryIt!.hasConclusion
+  next={run.tryIt.hasConclusion
     ? { label: t().nextButton, isPrimary: true, perform: ending.openTakeaway }
     : undefined}
 >

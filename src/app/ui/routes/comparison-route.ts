@@ -16,8 +16,7 @@ export function sourceOf({ page, id }: Pick<ContentRoute, 'page' | 'id'>): Compa
   return { kind: 'changes', run, changes: Object.fromEntries(changes) };
 }
 
-type ComparableRun = Pick<RunInfo, 'runId' | 'isOwn' | 'scenarioId'> &
-  Partial<Pick<RunInfo, 'tryIt'>>;
+type ComparableRun = Pick<RunInfo, 'runId' | 'kind' | 'scenarioId'>;
 
 /** The hash of a run beside another run, given by its id, or beside the same commands with changed settings. */
 export function comparisonHash(run: ComparableRun, other: string | SettingChanges): string {
@@ -26,7 +25,7 @@ export function comparisonHash(run: ComparableRun, other: string | SettingChange
       ? [other]
       : Object.entries(other).map(([name, value]) => `${name}=${value.replaceAll(/\s/g, '')}`);
   // A scenario's id works in every browser.
-  const base = run.isOwn || run.tryIt ? run.runId : (run.scenarioId ?? run.runId);
+  const base = run.kind === 'scenario' ? (run.scenarioId ?? run.runId) : run.runId;
   const id = [base, ...parts].join('~');
   return formatContentRoute({ page: 'compare', id, at: null });
 }

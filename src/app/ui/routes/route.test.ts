@@ -13,8 +13,9 @@ describe('link', () => {
       modelId: 'minikafka',
       scenarioId: 'shrink-recover-fence',
       runId: 'x',
-      isOwn: false,
-      tryIt: null,
+      kind: 'scenario' as const,
+      invitations: [],
+      symptomAt: null,
       frame: 5,
     };
     expect(formatRoute(place, place.frame)).toBe('#/minikafka/shrink-recover-fence/5');
@@ -36,8 +37,7 @@ describe('link', () => {
       modelId: 'minikafka',
       scenarioId: 's',
       runId: 'run-1@x',
-      isOwn: true,
-      tryIt: null,
+      kind: 'branch' as const,
       frame: 0,
     };
     expect(parseRoute(formatRoute(place, place.frame))).toEqual({

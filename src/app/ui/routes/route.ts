@@ -3,7 +3,8 @@ import { upgradeLabel, upgradeScenarioId } from '#migrations/renamed';
 import { isShareCode } from '#input/share-code';
 import { carriesSettings } from '#input/tool';
 import { tryLabelAt } from '#input/try-position';
-import type { OpeningRequest, RunInfo } from '#worker/protocol/index';
+import type { OpeningRequest, RunInfo, RunKind } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { isContentPage, type ContentRoute } from './content-route';
 import t from '#texts/routes';
 
@@ -123,15 +124,15 @@ export function readRoute(hash: string): ReadRoute {
 
 /** The hash that names a frame of a run: by its scenario, unless the run is the user's. Null stands for the saved playhead. */
 export function formatRoute(
-  run: Pick<RunInfo, 'modelId' | 'scenarioId' | 'runId' | 'isOwn' | 'tryIt'>,
+  run: Pick<RunInfo, 'modelId' | 'scenarioId' | 'runId'> & RunKind,
   frame: number | null,
 ): string {
-  const { modelId, scenarioId, runId, isOwn, tryIt } = run;
-  if (scenarioId === null || isOwn) return hashOf(['run', runId, frame]);
+  const { modelId, scenarioId, runId } = run;
+  if (scenarioId === null || isOwn(run)) return hashOf(['run', runId, frame]);
   return scenarioHash({
     modelId,
     scenarioId,
-    at: tryIt === null ? frame : tryLabelAt(tryIt, frame),
+    at: run.kind === 'tryIt' ? tryLabelAt(run.tryIt, frame) : frame,
   });
 }
 
@@ -170,7 +171,7 @@ export function frameHash(run: RunInfo, frame: number | null, display: Display):
       display,
     );
   const sandbox = run.partitions.length > 0 ? CLUSTER_SANDBOX_HASH : SANDBOX_HASH;
-  return withDisplay(run.isEphemeral && run.isOwn ? sandbox : formatRoute(run, frame), display);
+  return withDisplay(run.isEphemeral && isOwn(run) ? sandbox : formatRoute(run, frame), display);
 }
 
 /** The request that opens a route, or null if the route is invalid or names no existing run. */

@@ -33,7 +33,7 @@ export function compareHash(
     'producer.enable.idempotence': idempotence === isIdempotent(settings) ? undefined : idempotence,
   }).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)] as const]));
   return comparisonHash(
-    { runId: code, isOwn: true, scenarioId: null },
+    { runId: code, kind: 'sandbox', scenarioId: null },
     Object.fromEntries(changes),
   );
 }

@@ -1,6 +1,7 @@
 import type { Highlight } from '#core/subject';
 import type { FrameTimes, TimeRange } from '#engine/frame-times';
 import type { Overview, QuestionInfo, RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import t from '#texts/timeline';
 import { bandOf } from './bands';
 import { fastForwardMarks } from './fast-forwards';
@@ -65,7 +66,7 @@ export function drawnRun(given: Given) {
     detailed,
     touch,
     isWholeCluster,
-    hasNamesOnTop: run.isOwn,
+    hasNamesOnTop: isOwn(run),
     zooms: given.wholeMs !== null,
   });
   const { scale, byTime, playing } = axisOf(given, {
@@ -77,7 +78,7 @@ export function drawnRun(given: Given) {
   const hasFaultBars = (run.faults?.bars.length ?? 0) > 0;
   const markers = markersOf({ ...run, steps, hasFaultBars }, overview, scale, known);
   // In a user's run, the dots of the steps take the row of the key events.
-  const keyMarks = run.isOwn ? [] : marks.filter((each) => isIntroduced(each, withheld));
+  const keyMarks = isOwn(run) ? [] : marks.filter((each) => isIntroduced(each, withheld));
   const fastForwards = playing ? fastForwardMarks(playing, scale) : [];
   return {
     overview,
@@ -96,7 +97,7 @@ export function drawnRun(given: Given) {
       detailed || (range !== null && range.toMs - range.fromMs <= EVENT_SPAN_MS)
         ? placeMarks(marks, scale)
         : withWords(keyMarksOf(keyMarks, scale), fastForwards, { scale, until }),
-    markers: run.isOwn ? withDotsApart(markers, scale) : markers,
+    markers: isOwn(run) ? withDotsApart(markers, scale) : markers,
   };
 }
 
@@ -112,7 +113,7 @@ function axisOf(
     return { scale, byTime: scale, playing: undefined };
   }
   // A lesson that was made from live play does not grow.
-  const room = run.live.from === null || !run.isOwn ? run.frames : roomFor(size.frames);
+  const room = run.live.from === null || !isOwn(run) ? run.frames : roomFor(size.frames);
   const playing = room === whole.frames ? whole.playing : undefined;
   const scale = playing
     ? playingScale({ ...size, times: playing.times })

@@ -25,15 +25,17 @@ test('a live run ends at the last frame that has been shown', () => {
 
 test('a Try it fills the axis, and the axis of a growing run rarely changes', () => {
   const live = { from: 1, endMs: 0, isFull: false };
-  expect(spanOf({ isOwn: false, live }, 5_000)).toBe(5_000);
-  const spans = Array.from({ length: 61 }, (_, at) => spanOf({ isOwn: true, live }, at * 1_000));
+  expect(spanOf({ kind: 'scenario', live }, 5_000)).toBe(5_000);
+  const spans = Array.from({ length: 61 }, (_, at) =>
+    spanOf({ kind: 'sandbox', live }, at * 1_000),
+  );
   expect(new Set(spans).size).toBeLessThanOrEqual(5);
   expect(spans.at(-1)).toBeGreaterThanOrEqual(60_000);
 });
 
 test('the sandbox shows time, and a branch of a lesson does once it has a bar', () => {
   const capabilities = { controller: true, network: true, cappedMinIsr: true };
-  const branch = { tryIt: null, scenarioId: 'leader-failover', capabilities };
+  const branch = { kind: 'branch' as const, scenarioId: 'leader-failover', capabilities };
   expect(showsTime({ ...branch, scenarioId: null }, false)).toBe(true);
   expect([showsTime(branch, false), showsTime(branch, true)]).toEqual([false, true]);
 });

@@ -2,6 +2,7 @@
 import type { Ms } from '#core/ids';
 import { positionAt, timeAt } from '#engine/frame-times';
 import type { FrameTimes, RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { clamp } from '../../../ui/layout/geometry';
 import { roomFor } from './live';
 import { DRAGGABLE_WIDTH, type FrameScale } from './scale';
@@ -18,15 +19,15 @@ const LIVE_ROOM_MS = 15_000;
 
 /** A lesson's events are milliseconds apart, so its branches keep its axis, until they have a bar to drag. */
 export function showsTime(
-  run: Pick<RunInfo, 'tryIt' | 'scenarioId' | 'capabilities'>,
+  run: Pick<RunInfo, 'kind' | 'scenarioId' | 'capabilities'>,
   hasBars: boolean,
 ): boolean {
-  return hasBars || (run.capabilities.network && (run.tryIt !== null || run.scenarioId === null));
+  return hasBars || (run.capabilities.network && (run.kind === 'tryIt' || run.scenarioId === null));
 }
 
 /** The time that the axis covers. A user's run gets spare room, so that the axis rarely changes with it. */
-export function spanOf({ isOwn, live }: Pick<RunInfo, 'isOwn' | 'live'>, endMs: Ms): Ms {
-  return isOwn ? roomFor(Math.max(endMs, live.from === null ? 0 : LIVE_ROOM_MS)) : endMs;
+export function spanOf(run: Pick<RunInfo, 'kind' | 'live'>, endMs: Ms): Ms {
+  return isOwn(run) ? roomFor(Math.max(endMs, run.live.from === null ? 0 : LIVE_ROOM_MS)) : endMs;
 }
 
 interface Size {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ofKind } from '#worker/testing/of-kind';
 import { clusterTargets } from '#app/drawing/cluster/layout/obstacles';
 import { clusterPictureOf } from '#app/drawing/cluster/layout/testing/pictures';
 import { intersects, textBox } from '#app/drawing/stage/layout/labels';
@@ -23,9 +24,9 @@ test.each([...COURSE, ...CHAPTER_LESSONS.map(({ id }) => id)])(
   async (scenarioId) => {
     const { run } = await openTab({ scenarios }).ask({ type: 'openScenario', scenarioId, at: 0 });
     const frames = await framesOf(scenarioId);
-    expect(run.invitations.length).toBeGreaterThan(0);
+    expect(ofKind('scenario', run).invitations.length).toBeGreaterThan(0);
     for (const size of SIZES)
-      for (const invitation of run.invitations) {
+      for (const invitation of ofKind('scenario', run).invitations) {
         const moment = { before: null, frame: defined(frames[invitation.frame]), progress: 1 };
         const picture = moment.frame.cluster
           ? clusterPictureOf(moment, size)

@@ -3,7 +3,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { SANDBOX_GOALS, type SandboxGoal } from '#core/sandbox-goal';
   import t from '#texts/goals';
-  import type { RunInfo } from '#worker/protocol/index';
+  import type { RunOfKind } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
   import { keepFocus } from '../../../ui/keep-focus';
   import { CLUSTER_SANDBOX_HASH } from '../../../ui/routes/route';
@@ -15,7 +15,7 @@
   import Tips from './Tips.svelte';
 
   /** The sandbox's next goal. It offers a hint, and then Show me. `met` has the goals of all runs, in the order of their meeting. */
-  const { run, met }: { run: RunInfo; met: readonly SandboxGoal[] } = $props();
+  const { run, met }: { run: RunOfKind<'sandbox'>; met: readonly SandboxGoal[] } = $props();
   const context = getRunContext();
   const { story, controls } = context;
   const demonstration = new Demonstration(context);

@@ -60,6 +60,11 @@ export class Demonstration {
     return latest === this.latest && this.departures === this.context.session.departures;
   }
 
+  private metAt(goal: SandboxGoal): FrameIndex | undefined {
+    const { run } = this.context.session;
+    return run?.kind === 'sandbox' ? run.goals[goal] : undefined;
+  }
+
   private async show(goal: SandboxGoal, latest: number): Promise<void> {
     const { session, story, notify } = this.context;
     await session.settled();
@@ -81,7 +86,7 @@ export class Demonstration {
       if (!(await this.give(command, pace, latest)) || !(await this.play(goal, pace, latest)))
         return;
     }
-    const frame = session.run?.goals[goal];
+    const frame = this.metAt(goal);
     if (frame === undefined) return;
     const step = session.run?.steps.find((each) => each.frame >= frame);
     await this.trim(step?.automatic?.shownAt ?? frame);
@@ -135,7 +140,7 @@ export class Demonstration {
     const { session, player } = this.context;
     const { generation, run, index, lastFrame } = session;
     const steps = run?.steps.filter(({ frame }) => frame > index) ?? [];
-    const metAt = run?.goals[goal] ?? Infinity;
+    const metAt = this.metAt(goal) ?? Infinity;
     const end = (steps.find(({ frame }) => frame >= metAt)?.firstFrame ?? lastFrame + 1) - 1;
     const stops = steps.flatMap(({ frame, automatic }) =>
       pauseMs > 0 && frame < end && automatic?.isCommanded === false ? frame : [],

@@ -10,6 +10,7 @@
   import { getRunContext } from '#app/run/context';
   import ChunkOutlet from '#app/ui/ChunkOutlet.svelte';
   import { homeworkOf } from './assignments';
+  import { isOwn } from '#worker/protocol/run-kind';
 
   /** Loads the banner if the open challenge counts for some homework. */
   const { exercise }: { exercise: ActiveExercise } = $props();
@@ -17,8 +18,8 @@
   // On another page, the student can change their name or take on homework.
   onDestroy(() => (exercise.newAttemptId = null));
   const homework = $derived.by(() => {
-    const { scenarioId: id = null, isOwn = false } = session.run ?? {};
-    const codes = id !== null && (isOwn || id === exercise.id) ? homeworkOf(id) : [];
+    const id = session.run?.scenarioId ?? null;
+    const codes = id !== null && (isOwn(session.run) || id === exercise.id) ? homeworkOf(id) : [];
     return id === null || codes.length === 0 ? null : { id, codes };
   });
 </script>

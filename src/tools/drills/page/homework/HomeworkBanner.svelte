@@ -8,6 +8,7 @@
   import { inQuotes } from '#i18n/words';
   import t from '#texts/homework';
   import { Student } from './student';
+  import { isOwn } from '#worker/protocol/run-kind';
 
   /** Stands above a challenge that is homework, and saves each attempt for the name under which it was begun. */
   interface Props {
@@ -19,7 +20,7 @@
   const { exercise, id, codes }: Props = $props();
   const { session } = getRunContext();
   const { run } = $derived(session);
-  const attemptId = $derived(run?.attemptId ?? null);
+  const attemptId = $derived(run?.kind === 'attempt' ? run.attemptId : null);
   const all = $derived(codes.map((code) => new Student(code)));
   /** The student who is working now, in each homework that has their name. */
   const present = $derived(all.filter((student) => all[0]?.fits(student)));
@@ -31,7 +32,7 @@
   let isTooLong = $state(false);
   const status = $derived.by(() => {
     if (isDone) return t().challengeSolved;
-    if (run?.isOwn === true && makers.length === 0)
+    if (isOwn(run) && makers.length === 0)
       return t().otherAttempt(inQuotes(present[0]?.name ?? ''));
     return isTooLong ? t().tooManyMoves : t().challengeCounts;
   });
