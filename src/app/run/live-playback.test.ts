@@ -195,7 +195,7 @@ test('live play never stops in a recording', async () => {
   expect([session.moment?.frame.view.partition.leader, player.isLive]).toEqual([2, true]);
 });
 
-test('Skip to what happens runs the clock to the next step, and leaves a quiet run as it is', async () => {
+test('Skip ahead runs the clock to the next step, and leaves a quiet run as it is', async () => {
   const { session, player, commands, story, shownMs } = await playing(busyKafka(2_000));
   await pass(12_000);
   const skipped = async () => {

@@ -154,7 +154,7 @@
     main {
       --side-padding: var(--space-4);
       --side-gap: var(--space-2);
-      --entry-height: clamp(212px, 33dvh, 290px);
+      --entry-height: clamp(224px, 36dvh, 310px);
       grid-template: 'picture' minmax(260px, 1fr) 'timeline' auto 'side' var(--entry-height) / 100%;
       overflow-y: auto;
     }

@@ -184,6 +184,10 @@
     min-height: 0;
     overflow: hidden auto;
     padding: var(--space-2) var(--side-padding);
+    /* A shadow at the bottom shows that there is more, and scrolls out of sight at the end. */
+    background:
+      linear-gradient(transparent, var(--page) 60%) bottom / 100% 30px no-repeat local,
+      radial-gradient(farthest-side at 50% 100%, var(--socket), transparent) bottom / 100% 10px no-repeat;
     outline-offset: -2px;
   }
   .flow {

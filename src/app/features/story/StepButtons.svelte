@@ -9,6 +9,7 @@
   import type { Snippet } from 'svelte';
   import t from '#texts/caption';
   import { getRunContext } from '../../run/context';
+  import { compact } from '../../ui/compact';
   import type { StoryButton } from './story-entry';
 
   /** Back and Next. They move by one step, unless the screen gives them something else to do. */
@@ -21,6 +22,7 @@
   const { back, next: given, children }: Props = $props();
   const { session, player, story, prompts } = getRunContext();
 
+  const label = $derived(back?.label ?? t().backButton);
   const atStart = $derived(session.restsAt === 0 && prompts.current === null);
   const atEnd = $derived((session.restsAt ?? -1) >= session.lastFrame);
   /** Where the run has yet to be computed, Next runs the clock. */
@@ -50,7 +52,7 @@
     }}
   >
     <ChevronLeft />
-    {back?.label ?? t().backButton}
+    <span class:visually-hidden={compact.current && label === t().backButton}>{label}</span>
   </button>
   <button
     type="button"
@@ -76,6 +78,7 @@
     gap: var(--space-2);
   }
   div > :global(button) {
+    position: relative;
     flex: none;
     display: flex;
     align-items: center;
