@@ -111,11 +111,10 @@ export class SimulatorPage {
   /** Shows a panel of the inspector, which it opens first if necessary. */
   async tab(name: string): Promise<void> {
     if (!(await this.inspector.isVisible())) await this.page.locator('#why-button').click();
-    const place = TAB_OF[name];
-    if (place === undefined) await this.page.getByRole('tab', { name }).click();
-    else {
-      await this.page.getByRole('tab').nth(place).click();
-      await this.inspector.locator('summary', { hasText: name }).click();
+    await this.page.getByRole('tab', { name: TAB_OF[name] ?? name }).click();
+    if (name in TAB_OF) {
+      const summary = this.inspector.locator('summary', { hasText: name });
+      if ((await summary.locator('..').getAttribute('open')) === null) await summary.click();
     }
     await this.idle();
   }

@@ -57,7 +57,7 @@ export type WithheldHighlight = Extract<
   'isr' | 'minIsr' | 'highWatermark' | 'uncommitted'
 >;
 
-/** The most metric tiles that fit beside the brokers. */
+/** The most metrics that fit beside a caption. */
 export const METRIC_TILES_MAX = 3;
 
 /** What an author says that a step is about. */

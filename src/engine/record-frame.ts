@@ -2,6 +2,7 @@ import type { FrameIndex, PartitionIndex } from '#core/ids';
 import { isUnderReplicated } from '#core/partition-health';
 import type { Phrase } from '#core/phrase';
 import type { Frame } from './frame';
+import { recordHealth, type HealthChange } from './health';
 import type { MetricChanges } from './metric-changes';
 import { addPartitionRow, type PartitionRows } from './partitions/partition-rows';
 import { addEventColumns, addRow, type Rows } from './rows';
@@ -16,6 +17,7 @@ export interface Recorded {
   readonly config: ClusterConfig;
   readonly rows: Rows;
   readonly metricChanges: MetricChanges;
+  readonly health: HealthChange[];
   /** The rows of each partition; empty in a run with one partition. */
   readonly partitions: readonly PartitionRows[];
   readonly breaks: Violation[];
@@ -48,6 +50,7 @@ export function recordFrame<State>(
   if (partitions === undefined) {
     checkInvariants(track, model, frame, { frame: index });
     addRow(rows, frame);
+    recordHealth(track.health, index, frame);
     addMetricChanges(track.metricChanges, model, frame, index);
     return;
   }
@@ -62,6 +65,7 @@ export function recordFrame<State>(
     const change = { event, before, after };
     checkInvariants(track, model, change, { frame: index, partition });
     addPartitionRow(own, index, after);
+    recordHealth(track.health, index, change);
     addMetricChanges(own.metricChanges, model, change, index);
     if (index > 0 && isUnderReplicated(before.view)) underReplicated -= 1;
     if (isUnderReplicated(after.view)) underReplicated += 1;

@@ -9,6 +9,7 @@ import type { ClusterView } from '#core/view';
 import type { Aim, WhyNot } from '#core/why-not';
 import { finish } from './finish';
 import { FrameCache } from './frame-cache';
+import type { HealthChange } from './health';
 import { lastChanges } from './metric-changes';
 import { OnePartition } from './partitions/one-partition';
 import { causeIn, rowsBefore, spreadRows } from './partitions/partition-rows';
@@ -48,6 +49,8 @@ export interface TrackHandle {
   readonly commandStarts: readonly FrameIndex[];
   readonly rows: Rows;
   readonly breaks: readonly Violation[];
+  /** The changes in the health of all partitions, even in a handle that shows one. */
+  readonly health: readonly HealthChange[];
   /** The story of the whole run, even in a handle that shows one partition. */
   readonly story: Story;
   readonly frameCount: number;
@@ -254,6 +257,7 @@ function handleOf<State>(
     commandStarts: track.commandStarts,
     rows: track.rows,
     breaks: track.breaks,
+    health: track.health,
     story: track.story,
     get frameCount() {
       return frameCount(track);

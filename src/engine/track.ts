@@ -2,6 +2,7 @@ import { isLive, type Command, isWait } from '#core/command';
 import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
 import type { Frame } from './frame';
+import { healthUpTo } from './health';
 import { lastUpTo } from './last-up-to';
 import { changesUpTo, noChanges, truncateChanges } from './metric-changes';
 import {
@@ -88,6 +89,7 @@ export function createTrack<State>(
     rows: emptyRows(view),
     metricChanges: noChanges(model.metrics, view.brokers.length),
     partitions: partitions?.situations.map(() => emptyPartitionRows(view, model.metrics)) ?? [],
+    health: [],
     breaks: [],
     story: [],
     head,
@@ -259,6 +261,7 @@ function rewind<State>(track: Track<State>, base: CommandCheckpoint<State>): voi
   truncateRows(track.rows, frame);
   truncateChanges(track.metricChanges, frame);
   for (const partition of track.partitions) truncatePartitionRows(partition, frame);
+  while ((track.health.at(-1)?.frame ?? -1) >= frame) track.health.pop();
   while ((track.breaks.at(-1)?.frame ?? -1) >= frame) track.breaks.pop();
   while ((track.story.at(-1)?.to ?? -1) >= frame) track.story.pop();
   track.head = { state, view, history, work, partitions };
@@ -292,6 +295,7 @@ export function trackUpTo<State>(
     rows: rowsUpTo(track.rows, end + 1),
     metricChanges: changesUpTo(track.metricChanges, end + 1),
     partitions: track.partitions.map((partition) => partitionRowsUpTo(partition, end + 1)),
+    health: healthUpTo(track.health, end),
     breaks: track.breaks.filter(({ frame }) => frame <= end),
     story: track.story.slice(0, lastUpTo(track.story, end, ({ to }) => to) + 1),
     head,

@@ -197,6 +197,7 @@
             {lead}
             tag={slide === null ? 'h1' : 'p'}
             isQuiet={notes !== null}
+            tiles={slide === null ? session.moment?.frame.tiles : []}
           />
           {#snippet steps()}<ProgressBar
               steps={withoutAnswers(navigation.steps, navigation.askedFor ?? navigation.at + 1)}

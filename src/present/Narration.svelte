@@ -1,5 +1,7 @@
 <script lang="ts">
   import { captionText, withUnitsJoined } from '#app/drawing/layout';
+  import MetricTiles from '#app/features/metrics/MetricTiles.svelte';
+  import type { MetricTile } from '#worker/protocol/index';
   import { captionStyle } from './layout/caption';
 
   /** The caption of a presentation or video: a headline and its explanation. */
@@ -18,6 +20,8 @@
     readonly isLarge?: boolean;
     /** The room in a vertical video, which the text fills with the largest type that fits. */
     readonly area?: { readonly width: number; readonly height: number } | undefined;
+    /** The metrics to show with the text. */
+    readonly tiles?: readonly MetricTile[] | undefined;
   }
   const {
     text,
@@ -28,33 +32,37 @@
     isQuiet = false,
     isLarge = false,
     area,
+    tiles = [],
   }: Props = $props();
   const headline = $derived(title ?? captionText(text).headline);
   const explanation = $derived(title === undefined ? text.slice(headline.length) : ` ${text}`);
   const style = $derived(
     captionStyle(
       { headline, explanation },
-      { hasLetter: letter !== null, hasLead: lead !== null, isLarge, area },
+      { hasLetter: letter !== null, hasLead: lead !== null, isLarge, area, tiles: tiles.length },
     ),
   );
 </script>
 
 <div class="caption">
   {#if letter !== null}<b class="letter" data-testid="answer">{letter}</b>{/if}
-  <div>
-    {#if lead !== null}<p class="lead" data-testid="lead">{lead}</p>{/if}
-    <svelte:element
-      this={tag}
-      class={['text', isQuiet && 'quiet', style.runIn && 'run-in']}
-      data-testid="room-sentence"
-    >
-      <span class="headline" style:--size={style.headline}>{withUnitsJoined(headline)}</span><span
-        class="explanation"
-        style:--size={style.explanation}
+  <div class="parts">
+    <div class="words">
+      {#if lead !== null}<p class="lead" data-testid="lead">{lead}</p>{/if}
+      <svelte:element
+        this={tag}
+        class={['text', isQuiet && 'quiet', style.runIn && 'run-in']}
+        data-testid="room-sentence"
       >
-        {withUnitsJoined(explanation)}
-      </span>
-    </svelte:element>
+        <span class="headline" style:--size={style.headline}>{withUnitsJoined(headline)}</span><span
+          class="explanation"
+          style:--size={style.explanation}
+        >
+          {withUnitsJoined(explanation)}
+        </span>
+      </svelte:element>
+    </div>
+    {#if tiles.length > 0}<div class="tiles"><MetricTiles {tiles} /></div>{/if}
   </div>
 </div>
 
@@ -67,8 +75,22 @@
     min-height: 0;
     padding: var(--caption-padding, 0) calc(32 * var(--u));
   }
-  .caption > div {
+  .parts {
     flex: 1;
+    display: flex;
+    flex-direction: var(--choices, row);
+    gap: calc(10 * var(--u)) calc(20 * var(--u));
+  }
+  .parts > div {
+    align-content: center;
+  }
+  .words {
+    flex: auto;
+  }
+  .tiles {
+    flex: none;
+    min-width: min(100%, 410 * var(--u));
+    font-size: max(var(--least, 0px), 20 * var(--u));
   }
   .lead {
     min-height: 1.2em;

@@ -68,6 +68,7 @@
       ? words.text
       : (charted?.tryIt.result.headline ?? (words.kind === 'text' ? words.text : '')),
   );
+  const tiles = $derived(moment?.frame.tiles);
   const isSpoken = $derived(words.kind === 'text' && words.isSpoken === true);
   const letter = $derived('letter' in words ? words.letter : null);
   const lead = $derived(captionHeadingOf(words, shown.position, run?.questions ?? []));
@@ -159,9 +160,10 @@
                 {area}
                 tag="p"
                 isLarge
+                {tiles}
               />
             {:else}
-              <Narration {text} {letter} {lead} {area} tag="p" />
+              <Narration {text} {letter} {lead} {area} {tiles} tag="p" />
             {/if}
             {#snippet steps()}
               {#if charted === undefined && !isSpoken && shows === undefined && !room.phone}

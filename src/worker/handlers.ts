@@ -6,6 +6,7 @@ import { isShareCode } from '#input/share-code';
 import {
   durationsResponse,
   framesResponse,
+  healthResponse,
   metricChangesResponse,
   overviewResponse,
   sentencesResponse,
@@ -208,6 +209,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   explain: investigating((code) => partitionQuery(code.explainResponse)),
   explainState: investigating((code) => partitionQuery(code.explainStateResponse)),
   metricChanges: partitionQuery(metricChangesResponse),
+  health: query(healthResponse),
   replicaLogs: investigating((code) => partitionQuery(code.replicaLogsResponse)),
   fetchTable: investigating((code) => partitionQuery(code.fetchTableResponse)),
   storedLogs: investigating((code) => queued(code.storedLogsResponse)),

@@ -50,26 +50,64 @@ async function expectLine(bean: Bean, of: string, cells: readonly string[]): Pro
 /** The values of a row of the table of single numbers, or of an MBean's first line. */
 const now = (lines: Element): string => textOf([...lines.querySelectorAll('td')][1]);
 
-describe('the Metrics panel', () => {
+describe('the charts', () => {
+  const chart = (name: RegExp) => byRole('img', name, 'health-charts');
+
+  test('follow the playhead, and show nothing that comes after it', async () => {
+    await at('slow-follower/62', 'Metrics');
+    await chart(/^ISR shrinks: 0 from 0 ms; 1 from 16 s\. ISR expansions: 0 from 0 ms; 1 from/);
+    await chart(/^Under-replicated partitions: 0 from 0 ms; 1 from 16 s; 0 from/);
+    await press('Home');
+    await chart(/^ISR shrinks: 0 from 0 ms\. ISR expansions: 0 from 0 ms\.$/);
+  });
+
+  test('count a removal by the controller, beside the meter that misses it', async () => {
+    await at('dead-follower/25', 'Metrics');
+    await expectText(
+      'health-charts',
+      /1 ISR shrinks.*IsrShrinksPerSec 0.*UnderReplicatedPartitions 1/,
+    );
+  });
+
+  test('count frames in MiniKafka, which has no JMX', async () => {
+    await open('#/minikafka/shrink-recover-fence/refuse');
+    await tab('Metrics');
+    await chart(/^Partitions below the minimum ISR: 0 from frame 0; 1 from frame \d+\.$/);
+    expect(textOf(await find('health-charts'))).not.toContain('PerSec');
+  });
+});
+
+test('the metrics that a step names are in the tab and beside a slide’s caption, and not on the stage', async () => {
+  const named =
+    /IsrShrinksPerSec ?0 → 1.*UnderReplicatedPartitions ?0 → 1.*UnderMinIsrPartitionCount ?0$/;
+  await at('follower-leaves-the-isr/metrics', 'Metrics');
+  await expectText('named-metrics', named);
+  expect(textOf(await find('stage'))).not.toContain('IsrShrinksPerSec');
+  await click(button('Present'));
+  await find('room-sentence');
+  await expectText('named-metrics', named);
+});
+
+describe('the table of metrics', () => {
   test('a dead follower: the controller removes it, and no meter counts that', async () => {
-    await at('dead-follower/23', 'Metrics');
+    await at('dead-follower/23', 'All metrics');
     await expectLine([CONTROLLER, 'FencedBrokerCount'], 'controller', ['0', '1', '+1', 'here']);
     await expectLine(UNDER_REPLICATED, 'brokers 1, 2', ['0', '0', '', 'start']);
     await press('ArrowRight', 2);
     await expectLine(UNDER_REPLICATED, 'broker 1', ['0', '1', '+1', 'here']);
     await expectLine(SHRINKS, 'brokers 1, 2', ['0', '0', '', 'start']);
-    await expectText('metrics', 'neither IsrShrinksPerSec nor IsrExpandsPerSec counts it');
+    await expectText('metrics-tab', 'neither IsrShrinksPerSec nor IsrExpandsPerSec counts it');
   });
 
   test('the last change links to its frame', async () => {
-    await at('dead-follower/34', 'Metrics');
+    await at('dead-follower/34', 'All metrics');
     await pressOn(button(/frame 25/i, linesOf(UNDER_REPLICATED)), 'Enter');
     expect(frame()).toBe(25);
   });
 
   test('a slow follower: the AlterPartition response is counted', async () => {
-    await at('slow-follower/38', 'Metrics');
-    await expectText('metrics', 'Broker 1 has proposed the ISR {1, 2}');
+    await at('slow-follower/38', 'All metrics');
+    await expectText('metrics-tab', 'Broker 1 has proposed the ISR {1, 2}');
     await expectLine(SHRINKS, 'brokers 1, 2, 3', ['0', '0', '', 'start']);
     await press('ArrowRight', 4);
     await expectLine(SHRINKS, 'broker 1', ['0', '1', '+1', 'here']);
@@ -79,48 +117,48 @@ describe('the Metrics panel', () => {
   });
 
   test('a step that advances the clock shows what changed and where it was decided', async () => {
-    await at('slow-follower/44', 'Metrics');
+    await at('slow-follower/44', 'All metrics');
     await expectText('changed', 'Changed in this step (since frame 41):');
     await expectLine(SHRINKS, 'broker 1', ['0', '1', '+1', '42']);
     await tab('Why');
     await expectText('why', /high watermark/i);
     await byRole('table', undefined, 'why');
-    await pressOn(button(/^Decided at frame 42/, 'inspector'), 'Enter');
+    await pressOn(button(/^Caused by frame 42/, 'inspector'), 'Enter');
     await byRole('table', undefined, 'why');
     await expect.poll(() => byRole('tabpanel')).toHaveFocus();
   });
 
   test('a crashed leader reports nothing, and the next one counts once it has the metadata', async () => {
-    await at('leader-crash/36', 'Metrics');
+    await at('leader-crash/36', 'All metrics');
     await expectLine([MANAGER, 'LeaderCount'], 'broker 2', ['0', '1', '+1', 'here']);
-    await expectText('metrics', 'Broker 1 is down and reports no metrics.');
+    await expectText('metrics-tab', 'Broker 1 is down and reports no metrics.');
     await press('ArrowLeft');
-    await expectText('metrics', 'Broker 2 is the elected leader but is not acting as one');
+    await expectText('metrics-tab', 'Broker 2 is the elected leader but is not acting as one');
   });
 
   test('a partition without a leader is in no gauge of a broker', async () => {
-    await at('last-replica-standing/29', 'Metrics');
-    await expectText('metrics', 'The partition has no leader, so no broker counts it in');
+    await at('last-replica-standing/29', 'All metrics');
+    await expectText('metrics-tab', 'The partition has no leader, so no broker counts it in');
     expect(now(await linesOf([CONTROLLER, 'OfflinePartitionsCount']))).toBe('1');
     await fill(byRole('combobox', undefined, 'metrics'), '1');
     expect(now(await linesOf(UNDER_REPLICATED))).toBe('0');
   });
 
   test('three metrics can be pinned in a run of the user, and a reload keeps them @full', async () => {
-    const pin = (name: string) => button(`Pin ${name} to the stage`, linesOf([MANAGER, name]));
-    await at('dead-follower/25', 'Metrics');
+    const pin = (name: string) => button(`Pin ${name}`, linesOf([MANAGER, name]));
+    await at('dead-follower/25', 'All metrics');
     await expectAbsent('pinned-metrics');
     await more('Branch here');
     await expectText('pinned-metrics', 'You can pin up to 3');
     for (const name of ['LeaderCount', 'IsrShrinksPerSec', 'PartitionCount', 'ProducerIdCount']) {
       await click(pin(name));
     }
-    await expectText('message', 'The stage has room for 3 metrics. Unpin one of them first.');
+    await expectText('message', 'You can pin 3 metrics. Unpin one of them first.');
     expect(await pin('ProducerIdCount')).toHaveAttribute('aria-pressed', 'false');
     await click(button('Unpin IsrShrinksPerSec'));
     await reload();
-    await tab('Metrics');
-    await expectText('pinned-metrics', /\(2 of 3\): ?LeaderCount × ?PartitionCount ×$/);
+    await tab('All metrics');
+    await expectText('pinned-metrics', /\(2 of 3\): ?LeaderCount ?PartitionCount$/);
     expect(await pin('LeaderCount')).toHaveAttribute('aria-pressed', 'true');
   });
 });

@@ -1,4 +1,5 @@
 import { createContext } from 'svelte';
+import { SvelteSet } from 'svelte/reactivity';
 import type { UiContext } from '../ui/context';
 import type { Report } from '../ui/dialogs.svelte';
 import type { ToastAction } from '../ui/toast.svelte';
@@ -19,6 +20,9 @@ import type { Simulator } from './simulator';
 import { StoryPlayer } from './story-player.svelte';
 import { DiagramSetting } from './diagram-setting.svelte';
 
+/** The folded parts of the inspector's tabs. */
+export type FoldId = 'broker-log' | 'events' | 'next' | 'invariants' | 'jmx' | 'client';
+
 /** The state of one run on screen. Components read the nearest one, so two subtrees can show two runs. */
 export interface RunContext {
   /** The connection to the worker, with which a component can start a second session. */
@@ -38,6 +42,8 @@ export interface RunContext {
   readonly diagram: DiagramSetting;
   readonly detail: Detail;
   readonly runs: RunActions;
+  /** The folded parts that are open. They stay open while another tab is shown. */
+  readonly openFolds: SvelteSet<FoldId>;
   /** Shows a toast, and clears any error about earlier input, which is out of date by then. */
   readonly notify: (text: string, action?: ToastAction | null) => void;
   /** Shows a result in a dialog, and clears any error about earlier input. */
@@ -124,6 +130,7 @@ export function createRunContext(options: RunOptions): RunContext {
     diagram: new DiagramSetting(session),
     detail: new Detail(session),
     runs: new RunActions(session, player, ui, onopen),
+    openFolds: new SvelteSet(),
     notify,
     report(report) {
       clearInputFailure();

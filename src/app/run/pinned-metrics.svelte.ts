@@ -5,7 +5,7 @@ import { readSaved, writeSaved } from '../ui/local-storage';
 const STORAGE_PREFIX = 'isrscope.pins/';
 
 /**
- * The JMX names of the metrics that the user has pinned to the stage. The browser keeps one list for the runs without a
+ * The JMX names of the metrics that the user has pinned. The browser keeps one list for the runs without a
  * scenario and one for the branches of each scenario, so that the sandbox's pins stay out of a lesson's challenge.
  */
 export class PinnedMetrics {

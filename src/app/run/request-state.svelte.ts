@@ -24,6 +24,7 @@ const OF_LIVE_PLAY: ReadonlySet<RequestType> = new Set(['advanceLive', 'trimLive
 /** The requests that mean something only in the run that was on screen when they were made. */
 const OF_SHOWN_RUN: ReadonlySet<RequestType> = new Set([
   ...OF_PARTITION,
+  'health',
   'debrief',
   'storedLogs',
   'compareLogs',

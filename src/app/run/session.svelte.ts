@@ -366,7 +366,7 @@ export class Session {
     this.shown.pins.isEnabled = true;
   }
 
-  /** The JMX names of the metrics that are pinned to the stage; null if nothing can be pinned in this run. */
+  /** The JMX names of the metrics that are pinned; null if nothing can be pinned in this run. */
   get pinnedMetrics(): readonly string[] | null {
     return this.shown.pins.of(this.run);
   }

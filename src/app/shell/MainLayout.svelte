@@ -295,10 +295,6 @@
     </p>{/if}
 {/snippet}
 
-{#snippet ahead()}
-  {#if parts !== null}<parts.UpcomingBar />{/if}
-{/snippet}
-
 <main
   class:inspecting={hasSidePanel}
   class:sideways={isSideways}
@@ -393,7 +389,10 @@
             next={ending.next}
             collapsed={hasSidePanel}
             onstep={() => below?.scrollTo(0, 0)}
-            oninspect={inspector.enter}
+            oninspect={(part) => {
+              if (part !== 'why') context.openFolds.add(part);
+              inspector.enter('why');
+            }}
           />
         {/if}
       </div>
@@ -411,7 +410,6 @@
           detailed={detail.level === 'internals'}
           phone={stacked.current}
           shown={inSpaceTime ? shown : null}
-          ahead={run?.commandTypes.includes('runUntil') === true ? ahead : undefined}
         />
       </section>
     </div>

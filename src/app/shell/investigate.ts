@@ -9,4 +9,3 @@ export { default as FullNotice } from '../features/sandbox/live/FullNotice.svelt
 export { default as RunButtons } from '../features/sandbox/live/RunButtons.svelte';
 export { default as Scoreboard } from '../features/sandbox/live/Scoreboard.svelte';
 export { default as Tour } from '../features/tour/Tour.svelte';
-export { default as UpcomingBar } from '../features/upcoming/UpcomingBar.svelte';

@@ -117,8 +117,6 @@ function findings(
       ...frame,
       staging: COMPARISON_SCRIPT.stagingAt(0),
       subject: derivedSubjectOf(frame),
-      tiles: [],
-      pinnedTiles: 0,
     };
     return [
       ...sizesFor(frame.view.brokers.length, own).map(([name, size]) => ({
@@ -136,12 +134,7 @@ function findings(
         { before: frames[frame.index - 1] ?? null, frame: shown, progress: 1 },
         size,
       );
-      const missing = shown.tiles.filter(
-        (tile) => !picture.cards.some((card) => card.name === `metric-${tile.name}`),
-      );
-      return [...judge(picture, name), ...missing.map((tile) => `no tile for ${tile.name}`)].map(
-        (problem) => `frame ${frame.index} (${name}): ${problem}`,
-      );
+      return judge(picture, name).map((problem) => `frame ${frame.index} (${name}): ${problem}`);
     });
   });
 }
@@ -186,15 +179,10 @@ describe('in a still, nothing covers or crosses text', () => {
     expect(SLIDE_STAGE).toEqual(PRESENTATION);
   });
 
-  test('at any frame of a run that the user acts on, with pinned metrics', async () => {
+  test('at any frame of a run that the user acts on', async () => {
     const { steps } = defined(scenarios.find(({ id }) => id === 'deposed-leader-is-fenced'));
     const frames = await framesOf('slow-follower', {
       commands: steps.map(({ command }) => command),
-      pinnedMetrics: [
-        'UnderMinIsrPartitionCount',
-        'ElectionFromEligibleLeaderReplicasPerSec',
-        'MaxLag',
-      ],
     });
     expect(findings(frames, sampled(frames, 8), [])).toEqual([]);
   });

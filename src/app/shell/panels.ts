@@ -1,13 +1,9 @@
 import type { Component } from 'svelte';
-import ClientPanel from '../features/client-view/ClientPanel.svelte';
 import ConfigTab from '../features/configuration/ConfigTab.svelte';
-import EventsPanel from '../features/events/EventsPanel.svelte';
-import InvariantsPanel from '../features/invariants/InvariantsPanel.svelte';
 import MetricsPanel from '../features/metrics/MetricsPanel.svelte';
 import NotesPanel from '../features/notes/NotesPanel.svelte';
 import LogsPanel from '../features/replica-logs/LogsPanel.svelte';
 import replicaLogs from '#texts/replica-logs';
-import NextPanel from '../features/upcoming/NextPanel.svelte';
 import WhyTab from '../features/why/WhyTab.svelte';
 import type { DetailLevel } from '../run/detail.svelte';
 import type { PanelProps } from '../run/panel-props';
@@ -29,31 +25,9 @@ interface Panel<Id extends string = string> {
 /** The inspector's panels, in order. */
 const PANELS = [
   { id: 'why', title: () => t().whyTab, component: WhyTab },
-  {
-    id: 'invariants',
-    title: () => t().invariantsTab,
-    component: InvariantsPanel,
-    foldedIn: 'why',
-    isInternal: true,
-  },
   { id: 'notes', title: () => t().notesTab, component: NotesPanel, foldedIn: 'why' },
-  {
-    id: 'next',
-    title: () => t().nextTab,
-    component: NextPanel,
-    foldedIn: 'events',
-    isOfOnePartition: true,
-  },
-  { id: 'events', title: () => t().eventsTab, component: EventsPanel },
-  {
-    id: 'client',
-    title: () => t().clientTab,
-    component: ClientPanel,
-    foldedIn: 'metrics',
-    isOfOnePartition: true,
-  },
-  { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
   { id: 'logs', title: () => replicaLogs().tab, component: LogsPanel, isOfOnePartition: true },
+  { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
   { id: 'config', title: () => t().configTab, component: ConfigTab },
 ] as const satisfies readonly Panel[];
 

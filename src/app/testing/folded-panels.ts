@@ -1,11 +1,15 @@
-/** The inspector's folded panels, and the place of the tab that has each. */
-export const TAB_OF: Readonly<Record<string, number>> = {
-  Notes: 0,
-  备注: 0,
-  Invariants: 0,
-  不变式: 0,
-  Upcoming: 1,
-  接下来: 1,
-  'Client view': 2,
-  客户端: 2,
+/** The folded parts of the inspector, and the name of the tab that has each. */
+export const TAB_OF: Readonly<Record<string, string>> = {
+  Notes: 'Why',
+  备注: '原因',
+  Events: 'Why',
+  事件: '原因',
+  Invariants: 'Why',
+  不变式: '原因',
+  Upcoming: 'Why',
+  接下来: '原因',
+  'All metrics': 'Metrics',
+  全部指标: '指标',
+  'Client view': 'Metrics',
+  客户端: '指标',
 };

@@ -146,11 +146,12 @@ export async function sharedLink(): Promise<string> {
 /** Shows a panel of the inspector, which it opens first if necessary. */
 export async function tab(name: string): Promise<void> {
   if (all('inspector').length === 0) await click(button(/^(Why\?|Events)$/, 'caption'));
-  const place = TAB_OF[name];
-  if (place === undefined) return click(byRole('tab', new RegExp(`^${name}`), 'inspector'));
-  const inspector = within(await find('inspector'));
-  await click(first((await inspector.findAllByRole('tab')).slice(place), name));
-  await click(inspector.findByText(name, { selector: 'summary' }));
+  await click(byRole('tab', new RegExp(`^${TAB_OF[name] ?? name}`), 'inspector'));
+  if (!(name in TAB_OF)) return;
+  const title = await within(await find('inspector')).findByText(name, {
+    selector: 'summary, summary span',
+  });
+  if (title.closest('details')?.open !== true) await click(title);
 }
 
 /** Presses a button or follows a link in the top bar's menu. */

@@ -1,6 +1,6 @@
-/** Attachment: brings the line of the playhead into the side panel, without moving the page. */
+/** Attachment: brings the line of the playhead into its scrolling list, or else into the side panel, without moving the page. */
 export function revealLine(node: HTMLElement): void {
-  const panel = node.closest('#side-panel');
+  const panel = node.closest('[data-lines], #side-panel');
   if (panel === null) return;
   const [line, shown] = [node.getBoundingClientRect(), panel.getBoundingClientRect()];
   if (line.top >= shown.top && line.bottom <= shown.bottom) return;

@@ -11,9 +11,10 @@ import type { Explanation, Selection } from '#core/model';
 import { brokersEach, failedComparison, recordValue } from '../common/comparison-text';
 import { braces } from '#i18n/words';
 import { about, because, compare } from '#core/why';
+import { brokerFacts } from './broker-facts';
 import { lowestIsrEnd } from './rules/high-watermark';
 import { isrPredicates } from './rules/refresh-isr';
-import { leaderReplica, logEndOffset, replicaOf, type MiniKafkaState } from './state';
+import { leaderReplica, logEndOffset, replicaOf, type MiniKafkaState, type Replica } from './state';
 import { captureComparisons } from './rules/waiters';
 import { findWaiter } from './waiter-list';
 
@@ -48,6 +49,11 @@ export function explain(state: MiniKafkaState, selection: Selection): Explanatio
 function explainBroker(state: MiniKafkaState, broker: BrokerId): Explanation | null {
   const replica = replicaOf(state, broker);
   if (replica === undefined) return null;
+  return { ...explainMembership(state, replica), facts: brokerFacts(state, replica) };
+}
+
+function explainMembership(state: MiniKafkaState, replica: Replica): Explanation {
+  const broker = replica.brokerId;
   if (broker === state.leader) {
     return {
       sentence: t().leads(broker, state.leaderEpoch),

@@ -26,6 +26,8 @@ const AREA = { width: 1216, height: 138 };
 /** What the letter of an answer takes from the width, and the line above the text from the height. */
 const LETTER_WIDTH = 76;
 const LEAD_HEIGHT = 24;
+/** What metrics take: their width, and the height of each. */
+const TILES = { width: 430, line: 34 };
 /** The share of a line that wrapping fills on average. */
 const WRAPPED = 0.95;
 
@@ -36,9 +38,20 @@ export function captionStyle(
     hasLead,
     isLarge = false,
     area,
-  }: { hasLetter: boolean; hasLead: boolean; isLarge?: boolean; area?: typeof AREA | undefined },
+    tiles = 0,
+  }: {
+    hasLetter: boolean;
+    hasLead: boolean;
+    isLarge?: boolean;
+    area?: typeof AREA | undefined;
+    tiles?: number;
+  },
 ): CaptionStyle {
-  const room = area ?? AREA;
+  // Metrics are beside the text, and in a vertical video below it.
+  const room =
+    area === undefined
+      ? { ...AREA, width: AREA.width - (tiles > 0 ? TILES.width : 0) }
+      : { ...area, height: area.height - (tiles > 0 ? (tiles + 1) * TILES.line : 0) };
   const width = (room.width - (hasLetter ? LETTER_WIDTH : 0)) * WRAPPED;
   const heightOf = (part: keyof CaptionText, style: CaptionStyle): number => {
     const size = style[part];

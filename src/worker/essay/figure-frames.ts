@@ -33,7 +33,6 @@ function scriptOf(track: TrackHandle, shown: Shown): Script {
   const staging: Staging = {
     use: 'lesson',
     named: [],
-    hasTiles: false,
     longestLog: LONGEST_LOG,
     lessonHighlights: SUBJECT,
     withheld: HIGHLIGHTS.filter((highlight) => !drawn.includes(highlight)),

@@ -4,8 +4,8 @@ import { readableEnd } from '#core/history';
 import type { FrameIndex, Offset, PartitionIndex } from '#core/ids';
 import { WINDOW_RECORDS_MAX } from '#core/limits';
 import { splitPartitionName } from '#core/partition-name';
-import { METRIC_TILES_MAX } from '#core/subject';
 import type { ClusterView } from '#core/view';
+import { healthAt } from '#engine/health';
 import { partitionNameOf } from '#engine/partitions/each-partition';
 import { groupAround } from '#engine/partitions/frame-group';
 import { mainFrameOf } from '#engine/partitions/group-sentence';
@@ -79,6 +79,8 @@ export function frameData(
   const transition = shownTransition(track, frame, script.plan);
   const hurry = script.plan.hurryAt?.(frame.index);
   const metricTotals = metricTotalsAt(track, modelOf(track.modelId).metrics, last);
+  // A step's metrics show while it plays, so that their change can be seen.
+  const ahead = script.stops.find((stop) => stop.frame >= frame.index);
   return {
     index: frame.index,
     commandNumber: frame.commandNumber,
@@ -108,8 +110,8 @@ export function frameData(
         : statusesInCluster(situationsOf(track, shown, 'after')),
     subject: lightSubject(subject),
     staging: script.stagingAt(frame.index),
-    tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
-    pinnedTiles: Math.min(pinnedMetrics.length, METRIC_TILES_MAX),
+    tiles: metricTiles(track, shown, [...(ahead?.named.metrics ?? []), ...pinnedMetrics]),
+    health: healthAt(track.health, last),
     ...(group !== null && { group, topics: liveTopicsOf(track, last) }),
     ...(metricTotals !== undefined && { metricTotals }),
     ...(whole !== null && { cluster: wholeClusterOf(track, whole, script, step?.firstFrame) }),

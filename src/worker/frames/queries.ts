@@ -1,6 +1,7 @@
 import type { FrameIndex } from '#core/ids';
 import { WINDOW_RECORDS_MAX } from '#core/limits';
 import { PLAYING_AXIS_FRAMES_MAX, type TimeRange } from '#engine/frame-times';
+import { healthUpTo } from '#engine/health';
 import { overviewOf } from '#engine/overview';
 import { lastMetricChanges } from '#engine/partitions/metric-totals';
 import { playingMs } from '#engine/playback/transition';
@@ -23,6 +24,8 @@ export const FRAMES_MAX = 400;
 const SENTENCES_MAX = 1_000;
 /** The most columns that a timeline can request. */
 const COLUMNS_MAX = 8_000;
+/** The most changes in a chart. More could not be told apart in its width. */
+const HEALTH_CHANGES_MAX = 100;
 
 /** The frames of a range as the page draws them, at most {@link FRAMES_MAX}. */
 export function framesResponse(track: TrackHandle, params: FramesParams, script: Script) {
@@ -94,6 +97,16 @@ export function metricChangesResponse(track: TrackHandle, { frame }: { frame: Fr
     checkFrame(track, frame, 'frame'),
   );
   return { type: 'metricChanges', last } as const;
+}
+
+/** The latest changes in the partitions' health up to a frame, each with its cluster time. */
+export function healthResponse(track: TrackHandle, { frame }: { frame: FrameIndex }) {
+  const changes = healthUpTo(
+    track.health,
+    checkFrame(track, frame, 'frame'),
+    HEALTH_CHANGES_MAX,
+  ).map((change) => ({ ...change, nowMs: track.rows.nowMs[change.frame] ?? 0 }));
+  return { type: 'health', changes } as const;
 }
 
 export function rangeOf(range: FrameRange, maxLength: number): FrameRange {

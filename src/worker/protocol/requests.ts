@@ -52,6 +52,7 @@ import type {
   RunInfo,
   RunSnapshot,
   SpaceTime,
+  TimedHealth,
 } from './runs';
 import type { FaultEdit } from './faults';
 import type {
@@ -318,6 +319,10 @@ export interface SimulatorRequests {
   metricChanges: Call<
     OfPartition & { frame: FrameIndex },
     Tagged<'metricChanges', { last: readonly (FrameIndex | null)[] }>
+  >;
+  health: Call<
+    OfRun & { frame: FrameIndex },
+    Tagged<'health', { changes: readonly TimedHealth[] }>
   >;
 
   // The requests of the inspector's Logs tab. The files in replica-logs/ describe them.

@@ -23,6 +23,7 @@ import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { RunFaults } from './faults';
+import type { HealthChange } from '#engine/health';
 import type { MetricTile, Staging, Subject } from './subject';
 import type { TryItInfo } from './try-it';
 import type { Mark } from '#engine/mark';
@@ -46,7 +47,7 @@ export interface FramesParams extends FrameRange {
   readonly columns: number;
   /** The first offset to include; by default the window shows the end of the logs. */
   readonly heldAt?: Offset | undefined;
-  /** The JMX names of the metrics that the user has pinned to the stage. */
+  /** The JMX names of the metrics that the user has pinned. */
   readonly pinnedMetrics?: readonly string[];
 }
 
@@ -457,9 +458,10 @@ export interface FrameData {
     /** Whether a question comes before frame `to`, so that the picture must not hint at the answer. */
     readonly isAsked: boolean;
   };
+  /** The metrics that the current step names, and then the pinned ones. */
   readonly tiles: readonly MetricTile[];
-  /** How many metrics the user has pinned. */
-  readonly pinnedTiles: number;
+  /** The health of all partitions, as of its latest change. */
+  readonly health: HealthChange;
   /**
    * All partitions, present only in the cluster view. `view` then shows an arbitrary partition, so read only what all share
    * from it.
@@ -473,6 +475,11 @@ export interface FrameData {
   readonly group?: FrameGroup;
   /** The metrics that count over all partitions; absent in a run with one partition. */
   readonly metricTotals?: MetricTotals;
+}
+
+/** A change in the health of the partitions, with its cluster time. */
+export interface TimedHealth extends HealthChange {
+  readonly nowMs: Ms;
 }
 
 /** The caption at a frame: the step that has just happened, or else what a command did, or else what holds the cluster up. */

@@ -24,8 +24,6 @@ export interface Staging {
   /** The marks that are hidden because the lesson has not introduced them yet. */
   readonly withheld: readonly Highlight[];
   readonly unusedCards: readonly CardName[];
-  /** Whether any step shows metrics, so that the stage keeps room for their tiles. */
-  readonly hasTiles: boolean;
   /** How many records the lesson's longest log will have; null outside a lesson, and in a run with several partitions. */
   readonly longestLog: number | null;
   /** The highlights that any step of the lesson names. */
@@ -36,6 +34,7 @@ export interface Staging {
   readonly isTryIt?: boolean;
 }
 
+/** A metric that a step names or that the user has pinned, with its value at a frame. */
 export interface MetricTile {
   /** The metric's JMX name. */
   readonly name: string;
@@ -45,6 +44,4 @@ export interface MetricTile {
   readonly value: MetricValue;
   /** The metric's value before its latest change; null if it has not changed or had no value. */
   readonly former: MetricValue;
-  /** Whether the tile is shown only because the user pinned it, and not because the step names it. */
-  readonly isPinned: boolean;
 }

@@ -127,7 +127,6 @@ function scriptOf(track: TrackHandle, given: Staging, stops: Script['stops']): S
     use: 'lesson',
     named: [],
     withheld: [],
-    hasTiles: false,
     unusedCards: given.unusedCards.filter((card) => card === 'consumer'),
     longestLog:
       given.longestLog === null

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { Stage } from '../../drawing';
   import type { Moment } from '../../run/moment';
+  import MetricTiles from '../metrics/MetricTiles.svelte';
   import { figureSize, type FigureForm, type FigureRun } from './figure-size';
 
   /** The stage as a picture in an article, as wide as its parent. */
@@ -9,6 +10,7 @@
 
 <div class={form}>
   <Stage {moment} {...figureSize(run, form)} internals={run.internals} />
+  <MetricTiles tiles={moment.frame.tiles} />
 </div>
 
 <style>

@@ -52,7 +52,7 @@
     {#if blankAfter === null && (first > 0 || last < frames - 1)}
       <p class="fine">{t().visibleRange(first, last, frames - 1)}</p>
     {/if}
-    <ol class="bare">
+    <ol class="bare" data-lines>
       {#each sentences as line, place (line.index)}
         <li>
           {#if isTimed && line.nowMs !== sentences[place - 1]?.nowMs}
@@ -85,6 +85,10 @@
 </div>
 
 <style>
+  ol {
+    max-height: min(360px, 50vh);
+    overflow-y: auto;
+  }
   button {
     display: grid;
     grid-template-columns: var(--space-6) 1fr;

@@ -5,7 +5,7 @@
   import { keepFocus } from '../../ui/keep-focus';
   import t from '#texts/metrics';
 
-  /** The metrics on the stage, which can be unpinned here without opening their groups. */
+  /** The pinned metrics, which can be unpinned here without opening their groups. */
   const { pinned, onpin }: { pinned: readonly string[]; onpin: (name: string) => void } = $props();
 </script>
 

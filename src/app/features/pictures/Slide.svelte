@@ -1,8 +1,10 @@
 <script lang="ts">
   import { figureWording } from '#present/figure-wording';
+  import t from '#texts/cards';
   import type { Internal } from '#core/internals';
   import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
+  import { tileValue } from '../metrics/layout/tile-text';
   import type { ChartedTry } from '../try-it/figure-data';
   import TryFigure from '../try-it/TryFigure.svelte';
   import { slideLayout } from './layout/slide';
@@ -20,7 +22,8 @@
     readonly description: string;
   }
   const { moment, charted, internals, scenarioId, caption, theme, description }: Props = $props();
-  const { width, height, lines } = $derived(slideLayout(caption));
+  const metrics = $derived(moment.frame.tiles.map((tile) => t().field(tile.name, tileValue(tile))));
+  const { width, height, lines } = $derived(slideLayout(caption, metrics));
 </script>
 
 <div role="img" aria-label={description} data-theme={theme}>

@@ -4,14 +4,18 @@
   import type { FrameData, FrameSentence } from '#worker/protocol/index';
   import { decidingFrames } from '../../run/clock-step';
   import { getRunContext } from '../../run/context';
+  import FrameLink from './FrameLink.svelte';
 
-  /** Ways from the `frame` that ends a run of the clock to those, since `from`, whose numbers decided. */
-  const { from, frame }: { from: number; frame: FrameData } = $props();
-  const { session, player } = getRunContext();
+  /** Links to the frames that decided something in a step that runs the clock from `from` to `frame`. `cause` has its own link. */
+  const { from, frame, cause }: { from: number; frame: FrameData; cause: number | undefined } =
+    $props();
+  const { session } = getRunContext();
 
   let found = $state.raw<{ of: FrameData; lines: readonly FrameSentence[] } | null>(null);
   const lines = $derived(
-    found?.of === frame ? found.lines.filter(({ index }) => index !== frame.summary?.frame) : [],
+    found?.of === frame
+      ? found.lines.filter(({ index }) => index !== frame.summary?.frame && index !== cause)
+      : [],
   );
 
   // Asks again for every frame that is shown.
@@ -26,27 +30,6 @@
   });
 </script>
 
-<div class="stack">
-  {#each lines as { index, sentence } (index)}
-    <button
-      type="button"
-      class="fine"
-      onclick={() => {
-        player.seek(index);
-      }}
-    >
-      <b>{t().decidedAtFrame(index)}</b>
-      {sentence}
-    </button>
-  {/each}
-</div>
-
-<style>
-  button {
-    text-align: left;
-  }
-  b {
-    display: block;
-    color: var(--accent);
-  }
-</style>
+{#each lines as { index, sentence } (index)}
+  <FrameLink frame={index} label={t().decidedAtFrame(index)} {sentence} />
+{/each}

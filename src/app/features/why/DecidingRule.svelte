@@ -9,10 +9,17 @@
   const name = $derived(ruleName(why.rule));
 </script>
 
-<p class="fine">{t().rule} <a href={`#/rules/${why.rule}`}>{name}</a></p>
-<WhyTable compared={why.compared} caption={t().comparisonsCaption(name)} />
+<div>
+  <p class="fine">{t().rule} <a href={`#/rules/${why.rule}`}>{name}</a></p>
+  <WhyTable compared={why.compared} caption={t().comparisonsCaption(name)} />
+</div>
 
 <style>
+  div {
+    padding: 2px var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--stage);
+  }
   a {
     display: inline-block;
     align-content: center;

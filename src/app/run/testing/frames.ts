@@ -123,13 +123,12 @@ function frameFrom(picture: StageSnapshot): FrameData {
       named: [],
       withheld: [],
       unusedCards: [],
-      hasTiles: false,
       longestLog: null,
       lessonHighlights: [],
       coloursEpochs: false,
     },
     tiles: [],
-    pinnedTiles: 0,
+    health: { frame: 0, shrinks: 0, expansions: 0, underReplicated: 0, belowMinIsr: 0 },
     transition: { durationMs: 0, phases: [], flights: [] },
   };
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import t from '#texts/embed';
-  import WhyTab from '../../features/why/WhyTab.svelte';
+  import EmbedWhy from './EmbedWhy.svelte';
   import shellTexts from '#texts/shell';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
@@ -287,7 +287,7 @@
       <!-- A pane that scrolls must be reachable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel flow" id="side-panel" aria-label={t().why} tabindex="0">
-        <WhyTab {run} {moment} asksQuestions />
+        <EmbedWhy {run} {moment} />
       </section>
     {/if}
   {/if}

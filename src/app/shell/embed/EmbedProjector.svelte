@@ -105,6 +105,7 @@
               letter={answered === null ? null : letterOf(answered.right)}
               {lead}
               tag="h1"
+              tiles={moment?.frame.tiles}
             />
           </div>
           {#snippet steps()}<ProgressBar

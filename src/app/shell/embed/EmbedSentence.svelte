@@ -6,6 +6,7 @@
   import common from '#texts/common';
   import { captionText, type CaptionText } from '../../drawing/layout';
   import type { RunInfo } from '#worker/protocol/index';
+  import NamedMetrics from '../../features/metrics/NamedMetrics.svelte';
   import PlayedVerdict from '../../features/lesson/PlayedVerdict.svelte';
   import Prediction from '../../features/lesson/Prediction.svelte';
   import { longest } from './longest';
@@ -94,6 +95,7 @@
             <span lang={narrated ? foreign(run.language) : undefined}>{narration}</span>
           </p>
         {/if}
+        <NamedMetrics />
       {/if}
     </div>
     {#each rulers as { headline, explanation }, at (at)}

@@ -4,6 +4,7 @@ import type { BrokerId } from '#core/ids';
 import type { Fact } from '#core/model';
 import {
   brokerState,
+  maximalIsr,
   replicaState,
   type BrokerState,
   type KafkaState,
@@ -71,6 +72,10 @@ function leadingFacts(state: KafkaState, broker: BrokerState, leading: Leading):
     fact('leader epoch start offset', epochStartOffset),
     fact('committed ISR', braces(isr)),
     fact('pending ISR', proposal === null ? null : braces(proposal.isr)),
+    fact(
+      'maximal ISR',
+      braces(maximalIsr(leading, { maximal: state.settings.behaviour.maximalIsr })),
+    ),
     ...remotes.map((remote) => fact(`view of broker ${remote.brokerId}`, bookOf(state, remote))),
     ...endsOf(waiters, WAITERS_LISTED).map(({ requiredOffset, deadlineMs }, index) =>
       fact(

@@ -17,7 +17,7 @@ function tilesAfter(
 ) {
   const track = openTrackOf(kafka, kafkaCluster());
   for (const command of commands) track.perform(command);
-  return metricTiles(track, track.frame(track.frameCount - 1), { named, pinned });
+  return metricTiles(track, track.frame(track.frameCount - 1), [...named, ...pinned]);
 }
 
 test('a tile has the value before the latest change and the value now', () => {
@@ -34,7 +34,6 @@ test('a tile has the value before the latest change and the value now', () => {
       broker: 1,
       former: 0,
       value: 1,
-      isPinned: false,
     },
     {
       name: 'FencedBrokerCount',
@@ -42,9 +41,8 @@ test('a tile has the value before the latest change and the value now', () => {
       broker: null,
       former: 0,
       value: 1,
-      isPinned: false,
     },
-    { name: 'IsrShrinksPerSec', kind: 'meter', broker: 1, former: null, value: 0, isPinned: true },
+    { name: 'IsrShrinksPerSec', kind: 'meter', broker: 1, former: null, value: 0 },
   ]);
 });
 
@@ -71,8 +69,8 @@ test('MBeans of one name get separate tiles, and the bare name stands for the fi
   ];
   const pinned = ['Produce', 'Fetch'].map((kind) => `PurgatorySize,delayedOperation=${kind}`);
   expect(tilesAfter(waiting, ['PurgatorySize'], pinned)).toMatchObject([
-    { name: 'PurgatorySize (Produce)', value: 1, isPinned: false },
-    { name: 'PurgatorySize (Fetch)', isPinned: true },
+    { name: 'PurgatorySize (Produce)', value: 1 },
+    { name: 'PurgatorySize (Fetch)' },
   ]);
 });
 

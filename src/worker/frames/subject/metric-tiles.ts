@@ -16,29 +16,27 @@ interface Candidate {
   readonly changedAt: FrameIndex;
 }
 
-/** The tiles for the metrics that a step names, then for the pinned ones. A name that the model lacks gets no tile. */
+/** The tiles for the first few metrics with these JMX names. A name that the model lacks gets no tile. */
 export function metricTiles(
   track: TrackHandle,
   frame: Frame,
-  { named, pinned }: Record<'named' | 'pinned', readonly string[]>,
+  wanted: readonly string[],
 ): readonly MetricTile[] {
-  if (named.length + pinned.length === 0) return [];
+  if (wanted.length === 0) return [];
   const set = modelOf(track.modelId).metrics;
   const metrics = listMetrics(set, track.rows.brokers);
   const names = metrics.map(jmxNameOf);
   // A caption gives a short name such as "PurgatorySize", which means the first MBean of that name.
-  const resolved = (wanted: readonly string[]): readonly string[] =>
-    wanted.flatMap((name) =>
-      names.includes(name) ? name : (names.find((known) => known?.startsWith(`${name},`)) ?? []),
-    );
-  const ofStep = resolved(named);
+  const resolved = wanted.flatMap((name) =>
+    names.includes(name) ? name : (names.find((known) => known?.startsWith(`${name},`)) ?? []),
+  );
   const changes = lastMetricChanges(track, set, frame.index);
   const readingAfter = ({ index, after: { view, history } }: Frame): Reading => ({
     ...readingOf(view, history.produceRequests),
     totals: metricTotalsAt(track, set, index),
   });
   const now = readingAfter(frame);
-  return [...new Set([...ofStep, ...resolved(pinned)])].slice(0, METRIC_TILES_MAX).map((name) => {
+  return [...new Set(resolved)].slice(0, METRIC_TILES_MAX).map((name) => {
     const candidates = metrics.flatMap((metric, place) =>
       names[place] === name
         ? { metric, value: metric.read(now), changedAt: changes[place] ?? 0 }
@@ -51,7 +49,6 @@ export function metricTiles(
       broker: metric.broker,
       value,
       former: changedAt > 0 ? metric.read(readingAfter(track.frame(changedAt - 1))) : null,
-      isPinned: !ofStep.includes(name),
     };
   });
 }

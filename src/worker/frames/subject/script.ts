@@ -3,13 +3,11 @@ import { isFigureLesson } from '#content/essay/figure-lessons';
 import type { EventType } from '#core/event';
 import { errorIn, isFetch, type Flight } from '#core/flight';
 import type { FrameIndex } from '#core/ids';
-import { jmxNamesOf } from '#core/metric-name';
 import { highlightOfMessage, HIGHLIGHTS, type NamedSubject, type Highlight } from '#core/subject';
 import { DEFAULT_PLAN, type PlaybackPlan } from '#engine/playback/transition';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Scenario } from '#lessons/scenario';
 import { isUserLessonId } from '#lessons/user-lesson';
-import { modelOf } from '#models/index';
 import type { CardName, Staging } from '../../protocol';
 import { progressOf } from '../../scenarios/conclusion';
 import { questionsIn } from '../../scenarios/questions';
@@ -25,7 +23,6 @@ const UNSTAGED: Staging = {
   named: [],
   withheld: [],
   unusedCards: [],
-  hasTiles: false,
   longestLog: null,
   lessonHighlights: [],
   coloursEpochs: true,
@@ -91,10 +88,6 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   const highlightsUpTo = (frame: FrameIndex): readonly Highlight[] =>
     steps.flatMap((step) => (step.firstFrame <= frame ? (step.named.topics ?? []) : []));
   const unusedCards = keepsStage ? unusedCardsOf(scenario, track, highlightsUpTo(Infinity)) : [];
-  const known = jmxNamesOf(modelOf(track.modelId).metrics).map((name) => name.split(',')[0]);
-  const hasTiles = steps.some(({ named }) =>
-    named.metrics?.some((name) => known.includes(name.split(',')[0])),
-  );
   // A branch shows every mark, except that a challenge after the whole lesson keeps marks hidden until the ISR changes.
   const lastShared = track.lastFrameOf(shared);
   const upset = track.rows.isrChanges.find((frame) => frame > lastShared) ?? Infinity;
@@ -163,7 +156,6 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
       withheld: withheldAt(frame),
       unusedCards,
-      hasTiles,
       longestLog: keepsStage && track.partitionNames.length === 0 ? longestLog : null,
       lessonHighlights,
       coloursEpochs,

@@ -23,7 +23,6 @@ import type { Line } from '../../stage/layout/labels';
 import { isDown, seconds } from '../../stage/layout/replicas';
 import stage from '#texts/stage';
 import { describeThrottle } from '../../stage/layout/throttle';
-import { leastTilesHeight, tileCards } from '../../stage/layout/tiles';
 import cards from '#texts/cards';
 import throttleWords from '#texts/throttle';
 import t from '#texts/cluster';
@@ -290,7 +289,7 @@ function controllerOf(frame: FrameData, partitions: Partitions, grid: Grid): Car
 
 /** `frame` has the clients of all partitions. */
 export function cardsOf(frame: FrameData, given: CardsContext): readonly KeyedCard[] {
-  const { partitions, grid, isAtRest } = given;
+  const { partitions, grid } = given;
   const { arrangement, controller: box } = grid;
   if (arrangement === 'bare') return [];
   const list = (content: CardContent, place: Box): Card => ({
@@ -302,24 +301,9 @@ export function cardsOf(frame: FrameData, given: CardsContext): readonly KeyedCa
     ...(hasConsumer(frame) ? [list(consumerOf(frame, partitions), grid.consumer)] : []),
   ];
   const content = controllerOf(frame, partitions, grid);
-  const tiles = frame.tiles.filter(({ isPinned }) => isPinned || isAtRest);
-  if (arrangement === 'stacked') {
-    const top = { ...box, y: grid.producer.y };
-    const strip = list(content, { ...box, width: box.width - grid.legendRoom });
-    return [
-      ...(tiles.length > 0 ? tileCards(tiles, top) : clients),
-      { ...strip, box: { ...strip.box, width: box.width } },
-    ];
-  }
-  if (tiles.length === 0) return [...clients, list(content, box)];
-  // The controller's card drops rows and then gives way before a tile does, and so do the clients' above it.
-  const needed = leastTilesHeight(tiles, box.width);
-  if (needed > box.height && arrangement === 'side')
-    return tileCards(tiles, { ...grid.producer, height: bottomOf(box) - grid.producer.y });
-  const left = box.height - needed - 8;
-  const above = left >= 60 ? [list(content, { ...box, height: left })] : [];
-  const y = above[0] === undefined ? box.y : bottomOf(above[0].box) + 8;
-  return [...clients, ...above, ...tileCards(tiles, { ...box, y, height: bottomOf(box) - y })];
+  if (arrangement !== 'stacked') return [...clients, list(content, box)];
+  const strip = list(content, { ...box, width: box.width - grid.legendRoom });
+  return [...clients, { ...strip, box: { ...strip.box, width: box.width } }];
 }
 
 export function hasConsumer({ view }: FrameData): boolean {

@@ -5,7 +5,7 @@
  *   wide                                          side                              stacked
  *                      orders-0 orders-1          [Producer]          orders-0      [Producer] [Consumer]
  *   [Producer] [ head  [a b]    [c]   ] [Contr.]  [Consumer]   [ head [a b]   ]            orders-0
- *   [Consumer] [ head  [a b]          ] [Tiles ]  [Controller] [ head [a b]   ]     [ head [a b]        ]
+ *   [Consumer] [ head  [a b]          ]           [Controller] [ head [a b]   ]     [ head [a b]        ]
  *                                                                                   [ Controller        ]
  *
  * A `bare` view is too small for cards. Lengths are in the stage's units, in which the smallest type is 14.

@@ -37,7 +37,6 @@ import {
   widthsAt,
   type Widths,
 } from './sizes';
-import { TILE_ROW } from './tiles';
 
 export interface StageSize {
   /** The stage's size in CSS pixels. */
@@ -55,10 +54,6 @@ export interface StageSize {
   /** If false, no space is reserved for leader epochs, or for a deposed leader's progress bars. */
   readonly hasEpochs?: boolean;
   readonly internals?: readonly Internal[];
-  /** How many metrics the user has pinned. */
-  readonly pinnedTiles?: number;
-  /** Whether any step has metrics. */
-  readonly hasTiles?: boolean;
   /** How many records a lesson's longest log will have; null without a lesson. */
   readonly longestLog?: number | null;
   /** Whether the stage shows one of several partitions, and so needs a bar with the partition's name and a back button. */
@@ -98,7 +93,7 @@ const CARD_HEIGHT = {
   crowdedProducer: 290,
   consumer: 100,
   controller: 124,
-  withMetrics: 310,
+  withLongRows: 310,
 };
 /** How many narrow records must still fit in the log beside a broker's controls: the preferred number, then the least. */
 const LOG_BESIDE_CONTROLS = [5, 3];
@@ -146,8 +141,6 @@ function contentsIn(size: Partial<StageSize> & Pick<StageSize, 'brokers'>): Cont
     hasClients: true,
     hasEpochs: true,
     internals: [],
-    pinnedTiles: 0,
-    hasTiles: false,
     longestLog: null,
     hasPartitionBar: false,
     isPlain: false,
@@ -157,15 +150,9 @@ function contentsIn(size: Partial<StageSize> & Pick<StageSize, 'brokers'>): Cont
   };
 }
 
-/** The height for a rule's compared values under the rows of the stacked layout. A lesson without a controller, epochs or metrics needs none. */
-function comparisonHeight({
-  hasClients,
-  hasController,
-  hasEpochs,
-  hasTiles,
-  longestLog,
-}: Contents): number {
-  const isNeeded = hasController || hasEpochs || hasTiles || longestLog === null;
+/** The height for a rule's compared values under the rows of the stacked layout. A lesson without a controller or epochs needs none. */
+function comparisonHeight({ hasClients, hasController, hasEpochs, longestLog }: Contents): number {
+  const isNeeded = hasController || hasEpochs || longestLog === null;
   return hasClients && isNeeded ? STACK.comparison : 0;
 }
 
@@ -177,8 +164,7 @@ function stackedRest(contents: Contents): number {
     comparisonHeight(contents) +
     STACK.ruler +
     EDGE.bottom +
-    (hasThirdCard(contents) ? STACK.controller : 0) +
-    contents.pinnedTiles * TILE_ROW
+    (hasThirdCard(contents) ? STACK.controller : 0)
   );
 }
 
@@ -405,14 +391,13 @@ function wideSurroundings(
   contents: Contents,
   { widths, cornerHeight, scale }: { widths: Widths; cornerHeight: number; scale: number },
 ): Surroundings {
-  const { brokers, internals, pinnedTiles, longestLog, hasTiles, hasClients } = contents;
+  const { brokers, internals, longestLog, hasClients } = contents;
   const { margin } = widths;
-  const hasColumn = hasThirdCard(contents) || pinnedTiles > 0 || hasTiles;
-  const hasLongRows = pinnedTiles > 0 || internals.some((name) => LONG_ROWS.includes(name));
-  const usual = hasTiles ? widths.comparison - margin / 2 : widths.controller;
+  const hasColumn = hasThirdCard(contents);
+  const hasLongRows = internals.some((name) => LONG_ROWS.includes(name));
   const cardWidth = hasLongRows
     ? Math.min(widths.controller + LONG_ROWS_WIDTH, WIDEST_CARD)
-    : usual;
+    : widths.controller;
   const wires = contents.hasController && hasClients ? widths.controllerWires : EDGE.side;
   const left = hasClients ? margin + widths.clients + widths.clientWires : EDGE.side;
   const right = hasColumn ? wires + cardWidth + margin : EDGE.side;
@@ -457,9 +442,9 @@ function wideSurroundings(
   const column = { x: width - margin - cardWidth, width: cardWidth };
   const comparisonWidth = Math.max(widths.comparison, cardWidth);
   const least = margin + COMPARISON_HEIGHT;
-  // The controller's card is centred vertically, but moves up if its rows and the metrics need the height.
+  // The controller's card is centred vertically, but moves up if its rows need the height.
   const bottomY = height - Math.max(margin, cornerHeight);
-  const under = hasLongRows || hasTiles ? CARD_HEIGHT.withMetrics : 0;
+  const under = hasLongRows ? CARD_HEIGHT.withLongRows : 0;
   const centred = middleOf(cluster) - CARD_HEIGHT.controller / 2;
   const cardY = isCrowded ? least : Math.max(least, Math.min(centred, bottomY - under));
   return {
@@ -476,7 +461,6 @@ function wideSurroundings(
           height: cardY - 2 * margin,
         }
       : null,
-    tiles: null,
     calls:
       callsHeight === 0
         ? null
@@ -495,7 +479,7 @@ function stackedSurroundings(
   { hasCards, scale }: { hasCards: boolean; scale: number },
 ): Surroundings {
   const { width, height } = area;
-  const { brokers, internals, pinnedTiles } = contents;
+  const { brokers, internals } = contents;
   const { margin, clientWires, controllerWires } = STACKED;
   const whole = { x: margin, width: width - 2 * margin };
   const bar = contents.hasPartitionBar ? BAR_HEIGHT : 0;
@@ -513,7 +497,6 @@ function stackedSurroundings(
   const card = hasCard ? STACK.controller + moreLines * CARD_LINE : 0;
   const isHigh = spare >= (moreLines + 1) * CARD_LINE;
   const clients = hasClients ? STACK.clients[isHigh ? 'max' : 'min'] : 0;
-  const tiles = hasCards ? pinnedTiles * TILE_ROW : 0;
   const comparison = hasCards ? comparisonHeight(contents) : 0;
 
   const top = bar + clients + STACK.ruler;
@@ -521,11 +504,11 @@ function stackedSurroundings(
     x: clientWires,
     y: top,
     width: width - clientWires - controllerWires,
-    height: height - top - EDGE.bottom - comparison - card - tiles - calls,
+    height: height - top - EDGE.bottom - comparison - card - calls,
   };
   const producer = { x: margin, y: bar + margin, width: whole.width * 0.58, height: clients };
   const consumerX = rightOf(producer) + margin;
-  const controller = { ...whole, y: height - margin - calls - tiles - card, height: card };
+  const controller = { ...whole, y: height - margin - calls - card, height: card };
   return {
     cluster: contents.isPlain ? grow({ x: 0, y: 0, ...area }, -14) : cluster,
     rulerY: top - 30,
@@ -534,7 +517,6 @@ function stackedSurroundings(
     controller: hasCard ? controller : null,
     comparison:
       comparison > 0 ? { ...whole, y: controller.y - comparison, height: comparison - 2 } : null,
-    tiles: tiles === 0 ? null : { ...whole, y: bottomOf(controller) + 2, height: tiles },
     calls: calls === 0 ? null : { ...whole, y: height - calls, height: calls },
   };
 }

@@ -25,8 +25,7 @@ test.each(lessons)(
     const heights = new Map<string, number>();
     const places = stops.map((frame) => {
       const { cards, lanes, columns, links } = stillOf(frame, LAPTOP);
-      const own = cards.filter(({ name }) => !name.startsWith('metric'));
-      expect(own.filter(({ rows }) => rows.length === 0)).toEqual([]);
+      expect(cards.filter(({ rows }) => rows.length === 0)).toEqual([]);
       const endsOf = (all: readonly { from: unknown; to: unknown }[]) =>
         new Set(all.map(({ from, to }) => [from, to].map(String).sort().join()));
       const faults = links.filter(({ state }) => state !== 'heartbeat' && state !== 'open');
@@ -41,7 +40,7 @@ test.each(lessons)(
       // Rows make room for bars and fetches, and move away from the ISR.
       const roles = lanes.map(({ role, inIsr, box }) => `${role} ${inIsr} ${box.height}`).join();
       // With zones, the consumer stays beside the last row.
-      const inZone = own.filter(({ name }) => name === 'consumer' && frame.view.zones?.length);
+      const inZone = cards.filter(({ name }) => name === 'consumer' && frame.view.zones?.length);
       for (const [name, y] of [
         ...inZone.map(({ name, box }) => [name, box.y] as const),
         ...faults.map((link) => [link.key + link.state, link.y] as const),
@@ -54,7 +53,7 @@ test.each(lessons)(
       return [
         columns.x,
         columns.pitch,
-        ...own.flatMap((card) => [card.box.x, inZone.includes(card) ? null : card.box.y]),
+        ...cards.flatMap((card) => [card.box.x, inZone.includes(card) ? null : card.box.y]),
         ...lanes.map(({ head }) => defined(head.texts[0]).x),
       ].join();
     });

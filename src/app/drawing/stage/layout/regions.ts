@@ -12,14 +12,10 @@ export interface Surroundings {
   readonly rulerY: number;
   readonly producer: Box;
   readonly consumer: Box;
-  /**
-   * The largest box that the controller's card may fill, shared with the metric tiles in the wide layout; null if there is neither.
-   */
+  /** The largest box that the controller's card may fill; null if there is no such card. */
   readonly controller: Box | null;
   /** The place for the values that the controller compares, and for a broker's comparison that does not fit its row. */
   readonly comparison: Box | null;
-  /** The place for pinned metrics in the stacked layout. */
-  readonly tiles: Box | null;
   /** The place under the rows for the buttons of MiniKafka's calls. */
   readonly calls: Box | null;
 }

@@ -45,7 +45,7 @@ import { zoneBands } from './zones';
 
 /** The parts of the layout's input that come from the run. They are the same for all of its frames. */
 export function contentsOf(
-  { view, staging, pinnedTiles, partition }: FrameData,
+  { view, staging, partition }: FrameData,
   internals: readonly Internal[],
 ): Required<
   Pick<
@@ -55,8 +55,6 @@ export function contentsOf(
     | 'hasConditions'
     | 'hasEpochs'
     | 'internals'
-    | 'pinnedTiles'
-    | 'hasTiles'
     | 'hasPartitionBar'
     | 'longestLog'
   >
@@ -69,8 +67,6 @@ export function contentsOf(
     hasConditions: !view.capabilities.controller && staging.use !== 'comparison',
     hasEpochs: staging.coloursEpochs || internals.includes('epochCache'),
     internals,
-    pinnedTiles,
-    hasTiles: staging.hasTiles,
     longestLog: isComplete(internals) ? null : staging.longestLog,
     hasPartitionBar: partition !== undefined,
   };

@@ -1,8 +1,8 @@
-/** Chooses the cards and tiles of a picture. */
+/** Chooses the cards of a picture. */
 import type { Flight } from '#core/flight';
 import type { Highlight } from '#core/subject';
 import type { CardName, FrameData } from '#worker/protocol/index';
-import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, type Box } from '../../../ui/layout/geometry';
 import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card, type CardContent, type Row } from './cards';
 import { consumerContent, producerContent } from './clients';
@@ -10,14 +10,10 @@ import { controllerContent } from './controller';
 import { linesHeight } from './controls';
 import { isAbout, isStoryStep, type Emphasis } from './emphasis';
 import type { StageLayout } from './regions';
-import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
 import type { Wording } from './wording';
 
-const CARD_GAP = 8;
-/** Metric tiles need this multiple of their least height to show their values in a large font. */
-const TILE_COMFORT = 1.4;
-/** The least height of the controller's card with its usual rows, and with its title alone. */
-const LEAST_CARD = { rows: 84, title: 28 };
+/** The least height of the controller's card, which then shows its title alone. */
+const LEAST_CARD_HEIGHT = 28;
 
 /** The rows of the controller's card that a lesson shows only if one of its steps has one of these highlights. */
 const ROW_HIGHLIGHTS: Readonly<Record<string, readonly Highlight[]>> = {
@@ -54,7 +50,6 @@ export function cardsOf(
     ];
   };
 
-  const wholeRow = { ...layout.producer, width: rightOf(layout.consumer) - layout.producer.x };
   // The producer's card omits an error that a failed request already shows, or that the step is not about.
   const isAside = isStoryStep(emphasis) && !isAbout(emphasis, 'produce', 'producer');
   const namesError =
@@ -80,39 +75,11 @@ export function cardsOf(
           }),
         );
 
-  const tiles = frame.tiles.filter(({ isPinned }) => isPinned || emphasis.isStop);
-  if (stacked) {
-    const height = tiles.length * TILE_ROW;
-    if (tiles.length === 0 || (layout.tiles !== null && layout.tiles.height >= height))
-      return [...clients, ...thirdIn(box), ...(layout.tiles ? tileCards(tiles, layout.tiles) : [])];
-    // A step's metric tiles take the comparison's place, and replace the controller's card too if they need its height.
-    const area = { ...wholeRow, y: Math.min(comparison?.y ?? 0, layout.height - height - 2) };
-    const isCovered = box !== null && area.y + height > box.y;
-    return [...clients, ...(isCovered ? [] : thirdIn(box)), ...tileCards(tiles, area)];
-  }
-  if (box === null) return clients;
-  const heightOf = (own: typeof tiles): number =>
-    own.length === 0 ? 0 : leastTilesHeight(own, box.width) + CARD_GAP;
-  // While no request is rejected, the comparison's place is free for the controller's internals, or for one metric tile.
-  const above =
-    emphasis.isRejecting || comparison === null
-      ? null
-      : { ...box, y: comparison.y, height: box.y - comparison.y };
-  const y = above && emphasis.isComplete ? above.y : box.y;
-  const isCrowded =
-    above !== null && y === box.y && box.height - TILE_COMFORT * heightOf(tiles) < LEAST_CARD.rows;
-  const first = isCrowded ? tileCards(tiles.slice(0, 1), above) : [];
-  const rest = tiles.slice(first.length);
-  // The metric tiles have priority: the controller's card drops rows, and then disappears, to make space for them.
-  const left = bottomOf(box) - y - heightOf(rest);
-  const third = left >= LEAST_CARD.title ? thirdIn({ ...box, y, height: left }) : [];
-  const top = third[0] === undefined ? y : bottomOf(third[0].box) + CARD_GAP;
-  return [
-    ...clients,
-    ...third,
-    ...first,
-    ...tileCards(rest, { ...box, y: top, height: bottomOf(box) - top }),
-  ];
+  if (stacked || box === null) return [...clients, ...thirdIn(box)];
+  // While no request is rejected, the comparison's place is free for the controller's internals.
+  const y = emphasis.isComplete && !emphasis.isRejecting ? (comparison ?? box).y : box.y;
+  const height = bottomOf(box) - y;
+  return [...clients, ...(height >= LEAST_CARD_HEIGHT ? thirdIn({ ...box, y, height }) : [])];
 }
 
 /** Removes the rows of a card that no step of the lesson needs. */

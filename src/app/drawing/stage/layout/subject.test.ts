@@ -161,25 +161,6 @@ describe('a still has one subject', () => {
 });
 
 describe('what a caption names is in the picture', () => {
-  test('metrics, with their old and new value', async () => {
-    expect(cardsIn(await stillAt('follower-leaves-the-isr', 'metrics'))).toMatchObject({
-      'metric-IsrShrinksPerSec': 'IsrShrinksPerSec 0 → 1 count, broker 1',
-      'metric-UnderReplicatedPartitions': 'UnderReplicatedPartitions 0 → 1 broker 1',
-      'metric-UnderMinIsrPartitionCount': 'UnderMinIsrPartitionCount 0 broker 1',
-    });
-  });
-
-  test('pinned metrics, beside the cards, also on a phone', async () => {
-    const pinnedMetrics = ['UnderReplicatedPartitions', 'IsrShrinksPerSec', 'FencedBrokerCount'];
-    const frames = await framesOf('slow-follower', { isFreePlay: true, pinnedMetrics });
-    const moment = momentAt(frames, ({ event }) => event.type === 'IsrCommitted', 0.5);
-    for (const size of [DESKTOP, { width: 390, height: 400, phone: true }])
-      expect(Object.keys(cardsIn(pictureOf(moment, size)))).toEqual([
-        ...['producer', 'consumer', 'controller'],
-        ...pinnedMetrics.map((name) => `metric-${name}`),
-      ]);
-  });
-
   test('heartbeats, and the one that is missing', async () => {
     const picture = await stillAt('follower-rejoins-the-isr', 'crash');
     expect(picture.links.map(({ key }) => key)).toEqual(['heartbeat 1', 'heartbeat 2']);

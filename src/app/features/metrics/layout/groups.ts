@@ -60,7 +60,7 @@ interface Measured {
   readonly since: FrameIndex | null | undefined;
 }
 
-function reading({ view, produceRequests, metricTotals }: FrameData): Reading {
+export function reading({ view, produceRequests, metricTotals }: FrameData): Reading {
   return { ...readingOf(view, produceRequests), totals: metricTotals };
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { soonest, upcoming } from './next';
+import { upcoming } from './next';
 import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
 import { momentFrom } from '../../../run/testing/frames';
 
@@ -46,7 +46,9 @@ describe('what happens next', () => {
   test('a message to a broker that is down will be lost', () => {
     const view = viewOf({ messages: [{ id: 7, kind: 'Fetch', from: 2, to: 1, dueMs: 100_004 }] });
     const brokers = view.brokers.map((broker) => ({ ...broker, state: 'crashed' as const }));
-    expect(soonest({ ...view, brokers })?.sentence).toContain('is lost because broker 1 is down');
+    expect(upcoming({ ...view, brokers })[0]?.sentence).toContain(
+      'is lost because broker 1 is down',
+    );
   });
 
   test('an ISR check says whom it will take out, by the limit at the time it comes', () => {
@@ -90,13 +92,7 @@ describe('what happens next', () => {
     expect(line?.sentence).toContain('once the process resumes');
   });
 
-  test('picks the soonest event with a frame, or else background traffic; MiniKafka has neither', () => {
-    const timers: readonly [number, string, number][] = [
-      [2, 'heartbeat', 100_001],
-      [3, 'register', 100_900],
-    ];
-    expect(soonest(viewOf({}, timers))?.key).toBe('timer 3 register');
-    expect(soonest(viewOf({}, timers.slice(0, 1)))?.key).toBe('timer 2 heartbeat');
-    expect(soonest(momentFrom({ logs: { 1: 'a0' } }).frame.view)).toBeNull();
+  test('MiniKafka has nothing that happens by itself', () => {
+    expect(upcoming(momentFrom({ logs: { 1: 'a0' } }).frame.view)).toEqual([]);
   });
 });

@@ -23,31 +23,15 @@ export interface Upcoming {
  * sessions that end. Empty where nothing happens by itself (MiniKafka).
  */
 export function upcoming(view: FrameView): readonly Upcoming[] {
-  return inOrder(view).map((one) => upcomingOf(one, view.nowMs));
+  return [...messages(view), ...timers(view), ...sessions(view)]
+    .toSorted((one, other) => (one.atMs ?? Infinity) - (other.atMs ?? Infinity))
+    .map((found) => ({
+      ...found,
+      inMs: found.atMs === null ? null : Math.max(0, found.atMs - view.nowMs),
+    }));
 }
 
-/** The soonest that is not quiet, else the soonest at all; null when nothing is due. */
-export function soonest(view: FrameView): Upcoming | null {
-  const due = inOrder(view).filter(({ atMs }) => atMs !== null);
-  const first = due.find(({ isQuiet }) => !isQuiet) ?? due[0];
-  return first === undefined ? null : upcomingOf(first, view.nowMs);
-}
-
-/** Its sentence is written when it is shown: there can be many. */
-interface Found extends Pick<Upcoming, 'key' | 'atMs' | 'isQuiet'> {
-  readonly sentence: () => string;
-}
-
-function inOrder(view: FrameView): readonly Found[] {
-  return [...messages(view), ...timers(view), ...sessions(view)].toSorted(
-    (one, other) => (one.atMs ?? Infinity) - (other.atMs ?? Infinity),
-  );
-}
-
-function upcomingOf({ sentence, ...found }: Found, nowMs: Ms): Upcoming {
-  const inMs = found.atMs === null ? null : Math.max(0, found.atMs - nowMs);
-  return { ...found, inMs, sentence: sentence() };
-}
+type Found = Omit<Upcoming, 'inMs'>;
 
 /** Background messages, which only report that a process is alive or that nothing has changed. */
 const QUIET_MESSAGES: ReadonlySet<string> = new Set(['Heartbeat', 'HeartbeatReply']);
@@ -57,16 +41,14 @@ function messages(view: FrameView): readonly Found[] {
     const link = view.links.find((each) => each.from === from && each.to === to);
     const held = dueMs === null || behind !== undefined || holdsMessages(link);
     const paused = stateOf(view, to) === 'paused';
+    const isDown = ['crashed', 'stopped'].includes(stateOf(view, to));
+    const arrival = isUndeliverable ? t().messageUndeliverable : t().messageArrives;
+    const delivery = isDown ? t().messageLost : arrival;
+    const describe = paused ? t().messageWaits : held ? t().messageHeld : delivery;
     return {
       key: `message ${id}`,
       atMs: paused || held ? null : dueMs,
-      sentence: () => {
-        const isDown = ['crashed', 'stopped'].includes(stateOf(view, to));
-        const arrival = isUndeliverable ? t().messageUndeliverable : t().messageArrives;
-        const delivery = isDown ? t().messageLost : arrival;
-        const describe = paused ? t().messageWaits : held ? t().messageHeld : delivery;
-        return describe(kind, nodeNamed(from), nodeNamed(to), labelText(summary));
-      },
+      sentence: describe(kind, nodeNamed(from), nodeNamed(to), labelText(summary)),
       isQuiet: QUIET_MESSAGES.has(kind),
     };
   });
@@ -85,7 +67,7 @@ function timers(view: FrameView): readonly Found[] {
     return {
       key: `timer ${owner} ${name}`,
       atMs: paused ? null : dueMs,
-      sentence: () => (paused ? t().timerWaits(sentence) : sentence),
+      sentence: paused ? t().timerWaits(sentence) : sentence,
       isQuiet,
     };
   });
@@ -101,7 +83,7 @@ function sessions({ controller }: FrameView): readonly Found[] {
           {
             key: `session ${brokerId}`,
             atMs: sessionEndsMs,
-            sentence: () => t().sessionExpires(brokerId),
+            sentence: t().sessionExpires(brokerId),
             isQuiet: true,
           },
         ],

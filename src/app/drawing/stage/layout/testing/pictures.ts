@@ -34,11 +34,9 @@ export async function framesOf(
     brokers,
     commands,
     placement,
-    pinnedMetrics = [],
     isFreePlay = false,
     partition,
   }: {
-    pinnedMetrics?: readonly string[];
     isFreePlay?: boolean;
     /** The one to open, if the run has several. */
     partition?: number;
@@ -65,7 +63,7 @@ export async function framesOf(
   if (partition !== undefined && track.partitionNames.length > 0)
     track = track.inPartition(partition);
   const all = track.frames({ from: 0, to: track.frameCount });
-  const frames = framesWithPassages(track, all, { columns: 16, script, pinnedMetrics });
+  const frames = framesWithPassages(track, all, { columns: 16, script });
   for (const data of frames) derivations.set(data, () => subjectOf(track, track.frame(data.index)));
   return frames;
 }

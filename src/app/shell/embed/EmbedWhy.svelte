@@ -1,0 +1,28 @@
+<script lang="ts">
+  import { foreign } from '#i18n/format';
+  import lesson from '#texts/lesson';
+  import PlayedVerdict from '../../features/lesson/PlayedVerdict.svelte';
+  import Prediction from '../../features/lesson/Prediction.svelte';
+  import Reason from '../../features/why/Reason.svelte';
+  import { getRunContext } from '../../run/context';
+  import type { PanelProps } from '../../run/panel-props';
+
+  /** An embed's panel. Besides the reason, it has the lesson's questions and narration, which the caption then leaves out. */
+  const { run, moment }: PanelProps = $props();
+  const { session, narrative, predictions, prompts } = getRunContext();
+  const { step, index } = $derived(narrative);
+</script>
+
+<PlayedVerdict {run} />
+{#if prompts.current !== null}<Prediction {run} />{/if}
+<Reason frame={moment.frame} />
+{#if prompts.current === null}
+  {#if session.selection.kind === 'frame' && step?.frame === index && step.text !== null}
+    <p lang={foreign(run.language)}>{step.text}</p>
+  {/if}
+  {#if predictions.question !== null}
+    <button type="button" class="primary" onclick={() => prompts.turn(1)}>
+      {lesson().predictButton}
+    </button>
+  {/if}
+{/if}
