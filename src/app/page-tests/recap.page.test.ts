@@ -53,9 +53,7 @@ test('the recap claims only the lessons and challenges that were done', async ()
   await link('Go on to lesson 2');
   const rows = [...(await find('recap-lessons')).children].map(textOf);
   expect(rows[1]).toContain('Not finished · Challenge not solved');
-  expect(rows[lessonNumberOf('log-truncation') - 1]).toContain(
-    'Not started · Challenge not solved Your writes were acknowledged',
-  );
+  expect(rows[lessonNumberOf('log-truncation') - 1]).toMatch(/Not started · Challenge not solved$/);
   expect(rows[9]).toContain('Finished · Challenge solved');
 });
 

@@ -7,6 +7,7 @@ import type { OrderAcks } from '../protocol/home';
 import { replay } from '../runs/replay';
 import type { RunContext } from '../runs/run-context';
 import { scenarioSteps } from '../scenarios/lesson';
+import { questionsIn } from '../scenarios/questions';
 import { scenarioRun } from '../storage/run';
 import { notFound } from '../validation/rejection';
 import { orderStills } from './order';
@@ -15,7 +16,7 @@ export async function orderRun(_context: RunContext, { acks }: { acks: OrderAcks
   return { type: 'orderRun', stills: await orderStills(acks) } as const;
 }
 
-/** The frame that shows a lesson's problem, and the lesson's steps. */
+/** A lesson's steps and questions, and the frame that shows its problem. That frame never comes after a question. */
 export async function lessonPicture(
   { scenarios }: RunContext,
   { scenarioId }: { scenarioId: string },
@@ -24,10 +25,13 @@ export async function lessonPicture(
   if (lesson === null) throw notFound('scenario', scenarioId);
   const track = await replay(scenarioRun(lesson));
   const steps = scenarioSteps(lesson, track, lesson.steps.length);
-
-  const frame = frameData(track, track.frame(symptomFrame(scenarioId, steps) ?? 0), {
+  const questions = questionsIn(lesson, track, lesson.steps.length).map(
+    ({ commandNumber, askedAt }) => ({ commandNumber, askedAt }),
+  );
+  const shown = Math.min(symptomFrame(scenarioId, steps) ?? 0, questions[0]?.askedAt ?? Infinity);
+  const frame = frameData(track, track.frame(shown), {
     columns: CLUSTER_COLUMNS,
     script: scriptOf(lesson, track, lesson.steps.length),
   });
-  return { type: 'lessonPicture', frame, steps } as const;
+  return { type: 'lessonPicture', frame, steps, questions } as const;
 }

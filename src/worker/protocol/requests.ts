@@ -125,10 +125,17 @@ export interface SimulatorRequests {
   /** Returns the URL hash that opens a design from the essay as a sandbox or a talk. Nothing is stored. */
   designRoute: Call<DesignRouteParams, Tagged<'designRoute', { hash: string }>>;
 
-  /** Returns the frame that shows a lesson's problem, and the lesson's steps, without opening the lesson. */
+  /** Returns the frame that shows a lesson's problem, and the lesson's steps and questions, without opening the lesson. */
   lessonPicture: Call<
     { scenarioId: string },
-    Tagged<'lessonPicture', { frame: FrameData; steps: RunInfo['steps'] }>
+    Tagged<
+      'lessonPicture',
+      {
+        frame: FrameData;
+        steps: RunInfo['steps'];
+        questions: readonly Pick<RunInfo['questions'][number], 'commandNumber' | 'askedAt'>[];
+      }
+    >
   >;
 
   /** Describes the run that was open last, without opening it. */

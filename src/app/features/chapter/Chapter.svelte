@@ -5,6 +5,7 @@
   import { getUiContext } from '../../ui/context';
   import { contentTitle } from '../../ui/routes/content-pages';
   import { learnEntries, requestLocalized, startHash } from '../learn/entries.svelte';
+  import { openQuestion } from '../learn/open-question';
   import type { LessonProgress } from '../learn/progress.svelte';
   import ScenarioList from '../learn/ScenarioList.svelte';
   import Objective from './Objective.svelte';
@@ -12,7 +13,7 @@
 
   /** The companion to chapter 6 of the MiniKafka book. */
   const { progress }: { progress: LessonProgress } = $props();
-  const { session } = getRunContext();
+  const { session, predictions } = getRunContext();
   const { dialogs } = getUiContext();
 
   const entries = learnEntries(session, null);
@@ -24,6 +25,15 @@
   );
   const experiment = requestLocalized(session, () =>
     session.request({ type: 'lessonPicture', scenarioId: EXPERIMENT.id }),
+  );
+  const open = $derived(
+    openQuestion(EXPERIMENT.id, experiment.value?.questions ?? [], {
+      progress,
+      answers: predictions.firstAnswers,
+    }),
+  );
+  const steps = $derived(
+    (experiment.value?.steps ?? []).filter(({ frame }) => frame <= (open?.askedAt ?? Infinity)),
   );
 </script>
 
@@ -45,8 +55,8 @@
 
   <h2>{t().experimentHeading}</h2>
   <p>{t().experimentSetup}</p>
-  <ol class="flow">
-    {#each experiment.value?.steps ?? [] as { label, name, code } (label)}
+  <ol class="flow" data-testid="experiment-steps">
+    {#each steps as { label, name, code } (label)}
       <li>
         <a href="#/minikafka/{EXPERIMENT.id}/{label}">
           {name}
@@ -54,6 +64,7 @@
       </li>
     {/each}
   </ol>
+  {#if open !== undefined}<p class="muted">{t().laterStepsHidden}</p>{/if}
   <h2>{t().exercisesHeading}</h2>
   <p>{t().exercisesIntro}</p>
   <ol class="stack" data-testid="exercises">

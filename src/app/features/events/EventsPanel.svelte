@@ -13,7 +13,7 @@
   const { session, player, narrative, predictions } = getRunContext();
   const { index } = $derived(narrative);
   const { frames } = $derived(run);
-  const { blankAfter } = $derived(predictions);
+  const hiddenAfter = $derived(predictions.nextUnansweredAt);
 
   /** The number of lines on each side of the playhead. */
   const LINES_AROUND = 150;
@@ -35,7 +35,7 @@
   const LONG_MS = 800;
 
   const sentences = $derived(
-    blankAfter === null ? all : all.filter((line) => line.index <= blankAfter),
+    hiddenAfter === null ? all : all.filter((line) => line.index <= Math.max(hiddenAfter, index)),
   );
 
   /** Where the clock moves, each line that begins another moment says which. */
@@ -49,7 +49,7 @@
   {:else}
     {@const first = sentences[0]?.index ?? 0}
     {@const last = sentences.at(-1)?.index ?? 0}
-    {#if blankAfter === null && (first > 0 || last < frames - 1)}
+    {#if hiddenAfter === null && (first > 0 || last < frames - 1)}
       <p class="fine">{t().visibleRange(first, last, frames - 1)}</p>
     {/if}
     <ol class="bare" data-lines>
@@ -80,7 +80,7 @@
         </li>
       {/each}
     </ol>
-    {#if blankAfter !== null}<p class="fine">{common().restOnceYouPredict}</p>{/if}
+    {#if hiddenAfter !== null}<p class="fine">{common().restOnceYouPredict}</p>{/if}
   {/if}
 </div>
 

@@ -1,13 +1,24 @@
 <script lang="ts">
   import type { LearnEntry } from '#worker/protocol/learn';
+  import { getRunContext } from '../../run/context';
   import { startHash } from '../learn/entries.svelte';
+  import { openQuestion } from '../learn/open-question';
   import type { LessonProgress } from '../learn/progress.svelte';
   import t from '#texts/recap';
 
   const { lessons, progress }: { lessons: readonly LearnEntry[]; progress: LessonProgress } =
     $props();
+  const answers = getRunContext().predictions.firstAnswers;
+  /** A takeaway answers its lesson's questions. */
+  const withheld = $derived(
+    lessons.filter(
+      ({ id, recap }) =>
+        openQuestion(id, recap?.questions ?? [], { progress, answers }) !== undefined,
+    ),
+  );
 </script>
 
+{#if withheld.length > 0}<p class="muted">{t().takeawaysHidden}</p>{/if}
 <ol class="card flush divided" data-testid="recap-lessons">
   {#each lessons as lesson (lesson.id)}
     {@const reached = progress.progressOf(lesson.id)}
@@ -22,7 +33,7 @@
           </span>
         </span>
       </div>
-      <p>{lesson.recap?.takeaway}</p>
+      {#if !withheld.includes(lesson)}<p>{lesson.recap?.takeaway}</p>{/if}
     </li>
   {/each}
 </ol>

@@ -1,6 +1,5 @@
 <script lang="ts">
   import t from '#texts/next-panel';
-  import common from '#texts/common';
   import { milliseconds } from '#i18n/words';
   import { upcoming, type Upcoming } from './layout/next';
   import { durationText } from '../../ui/layout/duration';
@@ -13,10 +12,8 @@
 
   /** What is due as things stand: messages, timers and sessions, with their times. */
   const { run, moment }: PanelProps = $props();
-  const { session, player, commands, predictions } = getRunContext();
+  const { session, player, commands } = getRunContext();
   const { view, startMs } = $derived(moment.frame);
-  /** The upcoming events would give away the answer to an open question. */
-  const predicting = $derived(predictions.blankAfter !== null);
   /** Whether heartbeats, empty fetches and checks are frames of this run. */
   const backgroundShown = $derived(showsBackgroundTraffic(run));
 
@@ -62,8 +59,6 @@
     <p class="fine">
       {t().noTimersNote(run.modelTitle)}
     </p>
-  {:else if predicting}
-    <p class="fine">{common().restOnceYouPredict}</p>
   {:else}
     <h3>{t().scheduledHeading}</h3>
     {#if scheduled.length === 0}

@@ -1,0 +1,78 @@
+// Nothing shows a lesson beyond its first question that the learner has not answered.
+import { expect, test } from 'vitest';
+import { scenarios } from '#content/catalogue';
+import { CHAPTER_LESSONS, EXPERIMENT } from '#content/chapter';
+import { COURSE, COURSE_PARTS } from '#content/course/order';
+import { defined } from '#core/testing/defined';
+import { sampled } from '#testing/sweep';
+import { lessonPicture } from '#worker/home/requests';
+import { replay } from '#worker/runs/replay';
+import type { RunContext } from '#worker/runs/run-context';
+import { questionsIn } from '#worker/scenarios/questions';
+import { scenarioRun } from '#worker/storage/run';
+import { all, expectAbsent, expectText, find, load, open, tab, textOf } from '../testing/user';
+
+const lessonOf = (id: string) => defined(scenarios.find((lesson) => lesson.id === id));
+
+async function questionsOf(id: string) {
+  const lesson = lessonOf(id);
+  return questionsIn(lesson, await replay(scenarioRun(lesson)), lesson.steps.length);
+}
+
+/** Saves an answer to every question of a lesson, as an earlier visit would have. */
+async function answerAll(id: string): Promise<void> {
+  const answers = (await questionsOf(id)).map(({ commandNumber, askedAt }) => [
+    `${id} ${commandNumber}`,
+    { given: '1', right: '1', frame: askedAt },
+  ]);
+  localStorage.setItem('isrscope.answers/1', JSON.stringify(Object.fromEntries(answers)));
+}
+
+test.each(sampled([...COURSE], 6))('the inspector waits for each question of %s', async (id) => {
+  for (const { askedAt } of await questionsOf(id)) {
+    for (const frame of [Math.max(0, askedAt - 1), askedAt]) {
+      await open(`#/kafka/${id}/${frame}`);
+      for (const part of ['Invariants', 'Upcoming', 'Events']) await tab(part);
+      await expectText('events', 'would give away an answer');
+      await expectText('invariants-fold', /^Invariants ?This would give away an answer/);
+      await expectAbsent('next');
+      const numbers = [...(await find('events')).querySelectorAll('.number')].map(textOf);
+      expect(Math.max(...numbers.map(Number))).toBeLessThanOrEqual(askedAt);
+    }
+  }
+});
+
+test.each(COURSE_PARTS)(
+  'the recap of part $number has only the takeaways of answered lessons',
+  async ({ lessons, recap }) => {
+    const [answered] = lessons;
+    await answerAll(answered);
+    await load(recap);
+    const rows = [...(await find('recap-lessons')).children];
+    const shown = lessons.filter((_, at) => rows[at]?.querySelector('p') !== null);
+    expect(shown).toEqual([answered]);
+  },
+);
+
+test.each(CHAPTER_LESSONS)(
+  'the chapter’s picture of $id comes before its questions',
+  async ({ id }) => {
+    const context = { scenarios: { find: async () => lessonOf(id) } } as unknown as RunContext;
+    const { frame } = await lessonPicture(context, { scenarioId: id });
+    expect(frame.index).toBeLessThanOrEqual(defined((await questionsOf(id))[0]).askedAt);
+  },
+);
+
+test('the chapter lists the experiment’s steps up to its first question, and all once they are answered', async () => {
+  const { steps } = lessonOf(EXPERIMENT.id);
+  const stepsIn = (commands: number) =>
+    1 + steps.slice(0, commands).filter(({ beat }) => beat !== undefined).length;
+  const listed = () => all('experiment-steps')[0]?.children.length;
+  await load('#/chapter');
+  await expect
+    .poll(listed)
+    .toBe(stepsIn(defined((await questionsOf(EXPERIMENT.id))[0]).askedBefore - 1));
+  await answerAll(EXPERIMENT.id);
+  await load('#/chapter');
+  await expect.poll(listed).toBe(stepsIn(steps.length));
+});
