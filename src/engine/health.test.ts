@@ -4,7 +4,7 @@ import { healthOf, isUnderReplicated } from '#core/partition-health';
 import { kafka } from '#models/kafka/model';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import { clock } from '#models/kafka/testing/play';
-import { minikafka } from '#models/minikafka/model';
+import { miniKafka } from '#models/minikafka/model';
 import { remove, rejoin } from '#models/minikafka/testing/play';
 import { basicsOf } from '#models/basics';
 import { healthAt } from './health';
@@ -38,7 +38,7 @@ test('the controller’s own changes of the ISR are counted', () => {
 });
 
 test('MiniKafka has the same counts', () => {
-  const track = after(openTrackOf(minikafka, basicsOf('minikafka').defaultConfig), [
+  const track = after(openTrackOf(miniKafka, basicsOf('minikafka').defaultConfig), [
     remove(2),
     rejoin(2),
   ]);

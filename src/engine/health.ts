@@ -9,6 +9,8 @@ export interface HealthChange {
   /** How often an ISR has lost members since the run began, whoever removed them. */
   readonly shrinks: number;
   readonly expansions: number;
+  /** How often a partition has got another leader. */
+  readonly elections: number;
   /** How many partitions are under-replicated now. */
   readonly underReplicated: number;
   /** How many partitions have an ISR below the minimum now, or no leader. */
@@ -19,6 +21,7 @@ const HEALTHY: HealthChange = {
   frame: 0,
   shrinks: 0,
   expansions: 0,
+  elections: 0,
   underReplicated: 0,
   belowMinIsr: 0,
 };
@@ -37,15 +40,18 @@ export function recordHealth(
   const was = isFirst ? now : before.view.partition.isr;
   const shrinks = Number(was !== now && was.some((broker) => !now.includes(broker)));
   const expansions = Number(was !== now && now.some((broker) => !was.includes(broker)));
+  const { leader } = after.view.partition;
+  const elections = Number(!isFirst && leader !== null && leader !== before.view.partition.leader);
   const underReplicated = rise(isUnderReplicated);
   const belowMinIsr = rise(isBelowMinIsr);
-  if (!isFirst && (shrinks | expansions | underReplicated | belowMinIsr) === 0) return;
+  if (!isFirst && (shrinks | expansions | elections | underReplicated | belowMinIsr) === 0) return;
   const last = changes.at(-1) ?? HEALTHY;
   if (last.frame === frame) changes.pop();
   changes.push({
     frame,
     shrinks: last.shrinks + shrinks,
     expansions: last.expansions + expansions,
+    elections: last.elections + elections,
     underReplicated: last.underReplicated + underReplicated,
     belowMinIsr: last.belowMinIsr + belowMinIsr,
   });

@@ -61,7 +61,10 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     return await queue.run(async () => {
       await repository.refresh();
       const all = [...found, ...(await scenarios.userLessons())];
-      return { type: 'catalogue', catalogue: catalogueOf(all, exercises, repository) } as const;
+      return {
+        type: 'catalogue',
+        catalogue: await catalogueOf(all, exercises, repository),
+      } as const;
     });
   },
   learnEntries: async ({ queue, scenarios }, { ids }) => {

@@ -1,3 +1,5 @@
+import { basicsOf } from '#models/basics';
+import t from '#texts/run-labels';
 import type { RunInfo } from '#worker/protocol/index';
 import type { Session } from './session.svelte';
 
@@ -22,15 +24,17 @@ export async function deleteRun(session: Session, runId: string): Promise<void> 
   });
 }
 
-/** Opens the run's parent, or else its scenario, or else the first scenario. */
+/** Opens the run's parent, or else its scenario, or else a new run of the same cluster, which is stored once the user acts in it. */
 async function leave(session: Session, run: RunInfo): Promise<boolean> {
   const { forkedFrom, scenarioId } = run;
   if (forkedFrom !== null && run.family.some(({ runId }) => runId === forkedFrom.runId)) {
     const { runId, frame } = forkedFrom;
     return await session.open({ type: 'openRun', runId, frame });
   }
-  const first = session.catalogue?.chapters[0]?.scenarios[0]?.id ?? '';
-  return await session.open({ type: 'openScenario', scenarioId: scenarioId ?? first, at: null });
+  if (scenarioId !== null)
+    return await session.open({ type: 'openScenario', scenarioId, at: null });
+  const title = t().newRunTitle(basicsOf(run.modelId).name);
+  return await session.create(run.modelId, run.config, { scenarioId, title, ephemeral: true });
 }
 
 /** Downloads a file. A text is saved as JSON. */

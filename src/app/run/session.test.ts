@@ -142,6 +142,17 @@ test('a run that is shown anew keeps the move that is under way', async () => {
   expect(session.index).toBe(lastFrame);
 });
 
+test('the list of runs says when each was saved and what happened in it', async () => {
+  const { session } = world();
+  await session.start(START);
+  await session.create(lesson.modelId, lesson.config, { scenarioId: null, title: 'Mine' });
+  await session.perform({ type: 'promote', broker: 2 });
+  await session.refreshCatalogue();
+  expect(session.catalogue?.runs).toMatchObject([
+    { title: 'Mine', digest: { savedMs: expect.any(Number), elections: 1, lost: 0 } },
+  ]);
+});
+
 test('the open run can be deleted: what it came from is opened first', async () => {
   const { session } = world();
   await session.start(START);
@@ -159,7 +170,7 @@ test('the open run can be deleted: what it came from is opened first', async () 
   expect(session.run?.isOwn).toBe(false);
   await session.create(lesson.modelId, lesson.config, { scenarioId: null, title: 'Empty' });
   await deleteRun(session, session.run?.runId ?? '');
-  expect(session.run?.scenarioId).toBe(lesson.id);
+  expect(session.run).toMatchObject({ scenarioId: null, isEphemeral: true, config: lesson.config });
   expect(session.catalogue?.runs).toEqual([]);
   expect(session.failure).toBeNull();
 });

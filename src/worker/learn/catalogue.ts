@@ -20,11 +20,11 @@ const TRY_LETTERS = 400;
 const FIGURE_LETTERS = 1_000;
 
 /** The scenarios by chapter, the exercises and the user's runs, in the current language. */
-export function catalogueOf(
+export async function catalogueOf(
   scenarios: readonly Scenario[],
   exercises: readonly Exercise[],
   repository: RunRepository,
-): Catalogue {
+): Promise<Catalogue> {
   return {
     models: MODELS.map(({ id, name }) => ({ id, name })),
     chapters: chaptersOf(scenarios),
@@ -57,7 +57,7 @@ export function catalogueOf(
       };
       return { id, number, modelId, scenarioId, solvedBy, ...texts };
     }),
-    runs: repository.summaries(),
+    runs: await repository.digestedSummaries(),
   };
 }
 

@@ -166,6 +166,17 @@ export interface ExerciseSummary {
   readonly solvedBy: { readonly runId: string; readonly frame: FrameIndex } | null;
 }
 
+/** What happened in a run, for the list of runs, which does not replay them. */
+export interface RunDigest {
+  /** When the run was last saved, in ms since 1970. */
+  readonly savedMs: number;
+  /** How much cluster time the run covers. */
+  readonly lengthMs: Ms;
+  readonly shrinks: number;
+  readonly elections: number;
+  readonly lost: number;
+}
+
 /** A user's run as the catalogue lists it. A damaged run has a `problem`, can be exported, and is never changed. */
 export interface RunSummary {
   readonly runId: string;
@@ -173,6 +184,8 @@ export interface RunSummary {
   readonly scenarioId: string | null;
   readonly forkedFrom: { readonly runId: string; readonly step: CommandNumber } | null;
   readonly commandCount: number;
+  /** Absent if the run is not stored, or an older release stored it. */
+  readonly digest?: RunDigest | undefined;
   /** Set only if the run is an attempt at a challenge. */
   readonly isAttempt?: true;
   readonly problem: string | null;

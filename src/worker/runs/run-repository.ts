@@ -107,6 +107,15 @@ export class RunRepository {
     return [...own, ...this.unusable()];
   }
 
+  /** The summaries, each with its digest. A run whose digest cannot be read is listed without it. */
+  async digestedSummaries(): Promise<readonly RunSummary[]> {
+    const summaries = this.summaries();
+    const digests = await this.store
+      ?.digests(summaries.map(({ runId }) => runId))
+      .catch(() => null);
+    return summaries.map((summary) => ({ ...summary, digest: digests?.get(summary.runId) }));
+  }
+
   /** Runs that share an ancestor with this one, oldest first. */
   family(run: Run): readonly RunBranch[] {
     const root = this.rootOf(run);

@@ -1,8 +1,11 @@
 import type { Command } from '#core/command';
+import type { RunDigest } from '../protocol';
 import type { KeyValue } from './key-value';
 import { listed, readCount, readHead, readSegment, readSession, readSolution } from './read-stored';
+import { readDigest } from './run-digest';
 import {
   commandsKey,
+  digestKey,
   exerciseKey,
   headKey,
   playheadKey,
@@ -43,6 +46,17 @@ export class RunStore {
       lines.filter(({ run }) => run.problem === null).map((line) => [line.key, line]),
     );
     return lines.map(({ run }) => run);
+  }
+
+  /** The digests of those of these runs that have one, by run. */
+  async digests(runIds: readonly string[]): Promise<ReadonlyMap<string, RunDigest>> {
+    const texts = await this.keyValue.read(runIds.map(digestKey));
+    return new Map(
+      runIds.flatMap((runId, index) => {
+        const digest = readDigest(texts[index]);
+        return digest === null ? [] : [[runId, digest] as const];
+      }),
+    );
   }
 
   /** Reads a stored run with its commands; null if no run has this id. */

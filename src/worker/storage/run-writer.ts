@@ -5,9 +5,11 @@ import { at as batchAt, slice, type Vector } from '#core/vector';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Change, KeyValue } from './key-value';
 import type { Run } from './run';
+import { digestOf } from './run-digest';
 import {
   brokerKey,
   commandsKey,
+  digestKey,
   headKey,
   headOf,
   logKey,
@@ -54,6 +56,7 @@ export class RunWriter {
     extra: { playhead: FrameIndex | null; puts: readonly Put[] },
   ): Promise<void> {
     const puts: Put[] = [[headKey(this.runId), JSON.stringify(headOf(run, track))]];
+    if (run.kind === 'own') puts.push([digestKey(this.runId), JSON.stringify(digestOf(track))]);
     const deletes: string[] = [];
     this.addCommands(track, puts);
     // Without Web Locks, another tab may have undone commands meanwhile, and its stored count would now hide the new commands.

@@ -17,6 +17,7 @@ import type { Run } from './run';
  *     run/ID                         head: the run without its commands
  *     run/ID/playhead                a frame
  *     run/ID/undone                  how many of the newest commands are undone; none when it is missing
+ *     run/ID/digest                  what happened in a user's run, and when it was saved; optional
  *     run/ID/commands/N              commands N * 256 + 1 and following, 256 in each but the last
  *     run/ID/broker/B                metadata of broker B and how many batches its log has
  *     run/ID/log/B/N                 batches N * 256 and following of broker B's log
@@ -37,6 +38,7 @@ export const LESSON_KEY_PREFIX = 'lesson/';
 export const headKey = (runId: string): string => `run/${runId}`;
 export const playheadKey = (runId: string): string => `run/${runId}/playhead`;
 export const undoneKey = (runId: string): string => `run/${runId}/undone`;
+export const digestKey = (runId: string): string => `run/${runId}/digest`;
 export const commandsKey = (runId: string, segment: number): string =>
   `run/${runId}/commands/${segment}`;
 export const brokerKey = (runId: string, replica: string): string =>

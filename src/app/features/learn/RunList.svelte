@@ -1,10 +1,13 @@
 <script lang="ts">
+  import Download from '@lucide/svelte/icons/download';
   import X from '@lucide/svelte/icons/x';
+  import { onMount } from 'svelte';
   import t from '#texts/learn';
   import type { RunSummary } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
   import { ACCEPTED_FILES, getFileOpener } from '../../ui/file-opener';
+  import { runLine } from './run-line';
 
   /** The user's stored runs. Alone in a dialog, the list has that dialog's title and does not fold. */
   const { isAlone = false }: { isAlone?: boolean } = $props();
@@ -14,6 +17,8 @@
   const openFiles = getFileOpener();
   const saved = $derived(runs.filter(({ isAttempt }) => !isAttempt));
   const attempts = $derived(runs.filter(({ isAttempt }) => isAttempt));
+  // The open run may have gone on since the list was read.
+  onMount(() => void session.refreshCatalogue());
 </script>
 
 {#snippet list(listed: readonly RunSummary[])}
@@ -31,7 +36,7 @@
         >
           {#if own.problem !== null}<b class="error" aria-hidden="true">!</b>{/if}
           {own.title}
-          {#if isAlone}<small>{t().commandCount(own.commandCount)}</small>{/if}
+          <small>{runLine(own)}</small>
         </button>
         <button
           type="button"
@@ -42,7 +47,7 @@
             actions.exportRun(own.runId);
           }}
         >
-          ↓
+          <Download />
         </button>
         <button
           type="button"
@@ -88,6 +93,9 @@
   .own {
     display: grid;
     grid-template-columns: minmax(0, 1fr) var(--row-height) var(--row-height);
+  }
+  small {
+    display: block;
   }
   summary,
   .muted {

@@ -128,7 +128,14 @@ function frameFrom(picture: StageSnapshot): FrameData {
       coloursEpochs: false,
     },
     tiles: [],
-    health: { frame: 0, shrinks: 0, expansions: 0, underReplicated: 0, belowMinIsr: 0 },
+    health: {
+      frame: 0,
+      shrinks: 0,
+      expansions: 0,
+      elections: 0,
+      underReplicated: 0,
+      belowMinIsr: 0,
+    },
     transition: { durationMs: 0, phases: [], flights: [] },
   };
 }

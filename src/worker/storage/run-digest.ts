@@ -1,0 +1,36 @@
+import * as v from 'valibot';
+import { InputError } from '#core/model';
+import { healthAt } from '#engine/health';
+import { finalScoreboard } from '#engine/partitions/totals';
+import type { TrackHandle } from '#engine/track-handle';
+import { whole } from '#input/schemas';
+import { validateText } from '#input/validate';
+import type { RunDigest } from '../protocol';
+
+/** The latest time that a `Date` can hold. */
+const DATE_MAX_MS = 8.64e15;
+
+const digest = v.object({
+  savedMs: whole(0, DATE_MAX_MS),
+  lengthMs: whole(0),
+  shrinks: whole(0),
+  elections: whole(0),
+  lost: whole(0),
+});
+
+/** The digest of a run that is being saved now. */
+export function digestOf(track: TrackHandle): RunDigest {
+  const { shrinks, elections } = healthAt(track.health, track.frameCount - 1);
+  const lengthMs = track.end.view.nowMs - (track.rows.nowMs[0] ?? 0);
+  return { savedMs: Date.now(), lengthMs, shrinks, elections, lost: finalScoreboard(track).lost };
+}
+
+/** Parses a stored digest. A missing or damaged one gives null, because the run is whole without it. */
+export function readDigest(text: unknown): RunDigest | null {
+  try {
+    return validateText(digest, text, 'digest');
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}
