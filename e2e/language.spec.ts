@@ -19,7 +19,7 @@ test('the language is chosen by the menu, a reference page or the URL', async ({
     await expect(page.getByRole('tab', { name: '事件' })).toBeVisible();
     expect(await simulator.frame()).toBe(5);
     await simulator.more('English');
-    await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
+    await expect(page.getByRole('tab', { name: 'Metrics' })).toBeVisible();
   });
 
   await test.step('a reference page has a language switch', async () => {

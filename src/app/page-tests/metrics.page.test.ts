@@ -124,8 +124,9 @@ describe('the table of metrics', () => {
     await expectText('why', /high watermark/i);
     await byRole('table', undefined, 'why');
     await pressOn(button(/^Caused by frame 42/, 'inspector'), 'Enter');
+    expect(frame()).toBe(42);
     await byRole('table', undefined, 'why');
-    await expect.poll(() => byRole('tabpanel')).toHaveFocus();
+    expect(await byRole('tabpanel')).toContainElement(document.activeElement as HTMLElement);
   });
 
   test('a crashed leader reports nothing, and the next one counts once it has the metadata', async () => {

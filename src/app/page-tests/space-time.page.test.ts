@@ -45,7 +45,7 @@ test.each(sampled(['leader-crash', 'slow-follower'], 2))(
   'the view agrees with the Metrics panel in %s',
   async (scenario) => {
     await open(`#/kafka/${scenario}/0${VIEW}`);
-    await tab('Metrics');
+    await tab('All metrics');
     let at = 7;
     for (let time = 0; time < sampleSize(5); time += 1) {
       at = (at * 31 + 17) % (lastFrame() + 1);

@@ -1,7 +1,5 @@
 /** The folded parts of the inspector, and the name of the tab that has each. */
 export const TAB_OF: Readonly<Record<string, string>> = {
-  Notes: 'Why',
-  备注: '原因',
   Events: 'Why',
   事件: '原因',
   Invariants: 'Why',

@@ -143,9 +143,8 @@ export async function sharedLink(): Promise<string> {
   return value;
 }
 
-/** Shows a panel of the inspector, which it opens first if necessary. */
+/** Shows a panel of the inspector, or unfolds a part of one. */
 export async function tab(name: string): Promise<void> {
-  if (all('inspector').length === 0) await click(button(/^(Why\?|Events)$/, 'caption'));
   await click(byRole('tab', new RegExp(`^${TAB_OF[name] ?? name}`), 'inspector'));
   if (!(name in TAB_OF)) return;
   const title = await within(await find('inspector')).findByText(name, {

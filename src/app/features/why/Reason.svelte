@@ -3,12 +3,12 @@
   import { untrack } from 'svelte';
   import t from '#texts/why';
   import type { Answer, FrameData } from '#worker/protocol/index';
+  import { clockText } from '../../drawing/layout';
   import { clockStepFrom, endsClock } from '../../run/clock-step';
   import { getRunContext } from '../../run/context';
   import { termOf } from '../../ui/glossary/term-lookup.svelte';
   import TermEntry from '../../ui/glossary/TermEntry.svelte';
   import Terms from '../../ui/glossary/Terms.svelte';
-  import { durationText } from '../../ui/layout/duration';
   import DecidingFrames from './DecidingFrames.svelte';
   import DecidingRule from './DecidingRule.svelte';
   import FrameLink from './FrameLink.svelte';
@@ -71,7 +71,7 @@
 <div class="stack" data-testid="why">
   {#if player.waitedMs !== null}
     <p class="fine" data-testid="why-ahead">
-      {t().explainsNextEvent(durationText(frame.view.nowMs - frame.startMs))}
+      {t().explainsNextEvent(clockText(frame.view.nowMs - frame.startMs, false))}
     </p>
   {/if}
   {#if !isFrame}
