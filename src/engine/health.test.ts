@@ -13,7 +13,7 @@ import { openTrackOf, type TrackHandle } from './track-handle';
 
 const crash = (node: number): Command => ({ type: 'crash', node });
 const EXPIRY = clock(12_000);
-const OUTAGE = [crash(3), EXPIRY, crash(2), EXPIRY, { type: 'restart', node: 2 }, EXPIRY] as const;
+const OUTAGE = [crash(3), EXPIRY, crash(2), EXPIRY, { type: 'start', node: 2 }, EXPIRY] as const;
 
 function after(track: TrackHandle, commands: readonly Command[]): TrackHandle {
   for (const command of commands) track.perform(command);
@@ -40,7 +40,7 @@ test('the controller’s own changes of the ISR are counted', () => {
 test('MiniKafka has the same counts', () => {
   const track = after(openTrackOf(miniKafka, basicsOf('minikafka').defaultConfig), [
     remove(2),
-    rejoin(2),
+    { type: 'refreshIsr' },
   ]);
   expect(latest(track)).toMatchObject({ shrinks: 1, expansions: 1, underReplicated: 0 });
 });
