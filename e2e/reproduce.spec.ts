@@ -48,7 +48,7 @@ test('the example plays, and is reproduced in the sandbox, where an event shows 
     .first()
     .click();
   await simulator.tab('Why');
-  const log = page.getByTestId('broker-log');
+  const log = page.getByTestId('broker-log-fold');
   await log.getByText('In a real broker’s log').click();
   await expect(log).toContainText('controller.log on the controller');
   await expect(log).toContainText(/Setting new leader for .* to 2 using ELR/);

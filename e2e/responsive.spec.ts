@@ -40,7 +40,7 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
       await expect(simulator.stage.getByTestId(testId)).toBeInViewport();
     await expect(simulator.stage.locator('text', { hasText: 'Leaving the ISR' })).toBeInViewport();
     await simulator.inspect(simulator.stage.getByTestId('controller-card'));
-    await expect(simulator.why.getByLabel('Details')).toContainText('record 3');
+    await expect(simulator.why.getByTestId('internals')).toContainText('record 3');
     await page.getByRole('button', { name: 'Close the inspector' }).click();
   });
 

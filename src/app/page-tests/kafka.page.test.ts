@@ -37,7 +37,7 @@ const SANDBOX = /^Sandbox, Apache Kafka$/;
 
 async function atStep(scenario: string, label: string): Promise<void> {
   await open(`#/kafka/${scenario}/${encodeURIComponent(label)}`);
-  await tab('Metrics');
+  await tab('All metrics');
 }
 
 /** Opens the file of a run without commands, whose cluster has three brokers and no clients. */
@@ -135,7 +135,7 @@ test('a reload keeps in-flight messages and timers, and the run continues as bef
   await expectText('title', SANDBOX);
   await press('r');
   await press('End');
-  await tab('Metrics');
+  await tab('All metrics');
   await expectNumbers({ 'high watermark': 1, 'waiting requests': 0 });
 });
 
@@ -145,7 +145,7 @@ test('dropping a message changes the outcome of the run @full', async () => {
   await command('advance clock', { Milliseconds: '3' });
   const inFlight = location.hash;
   await command('advance clock', { Milliseconds: '1000' });
-  await tab('Metrics');
+  await tab('All metrics');
   await expectNumbers({ 'high watermark': 1, 'waiting requests': 0, 'LEO of broker 3': 1 });
   await open(inFlight);
   await command('drop message', { Message: 'FetchReply 1 → 3: 1 record, HW 0' });
@@ -178,7 +178,7 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await runUntil('settled');
-  await tab('Metrics');
+  await tab('All metrics');
   await expectNumbers({ 'high watermark': 1, 'ISR size': 3, leader: 1, 'leader epoch': 0 });
   await command('network fault', { From: '3', To: '1', State: 'cut' });
   await command('produce', { Records: 'b', acks: 'all' });
@@ -192,7 +192,7 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await click(menuItem('Crash broker 1'));
   await press('End');
   await runUntil('leaderChange');
-  await tab('Metrics');
+  await tab('All metrics');
   await expectNumbers({ leader: 2, 'leader epoch': 1, 'ISR size': 1, 'high watermark': 1 });
   await choose('broker-3', 'Restore all connections');
   await command('start', { Process: '1' });
@@ -369,7 +369,7 @@ test('the records of a crashed broker are neither solid nor hatched, also when t
 test('retention moves LogStartOffset, as the metric’s description says', async () => {
   await open('#/kafka/retention-and-high-watermark');
   await press('End');
-  await tab('Metrics');
+  await tab('All metrics');
   const group = await button(/kafka\.log:\s*type=Log\b/, 'metrics');
   if (group.getAttribute('aria-expanded') === 'false') await click(group);
   const rows = [...(await find('metrics')).querySelectorAll('tbody')].find((each) =>

@@ -14,5 +14,5 @@
 {:else if tab === 'logs'}
   <OfOnePartition {moment}><LogsPanel {run} {moment} /></OfOnePartition>
 {:else}
-  <MetricsPanel {moment} />
+  <MetricsPanel {run} {moment} />
 {/if}

@@ -52,6 +52,7 @@ import type {
   RunInfo,
   RunSnapshot,
   SpaceTime,
+  TimedHealth,
 } from './runs';
 import type { FaultEdit } from './faults';
 import type {
@@ -124,10 +125,17 @@ export interface SimulatorRequests {
   /** Returns the URL hash that opens a design from the essay as a sandbox or a talk. Nothing is stored. */
   designRoute: Call<DesignRouteParams, Tagged<'designRoute', { hash: string }>>;
 
-  /** Returns the frame that shows a lesson's problem, and the lesson's steps, without opening the lesson. */
+  /** Returns the frame that shows a lesson's problem, and the lesson's steps and questions, without opening the lesson. */
   lessonPicture: Call<
     { scenarioId: string },
-    Tagged<'lessonPicture', { frame: FrameData; steps: RunInfo['steps'] }>
+    Tagged<
+      'lessonPicture',
+      {
+        frame: FrameData;
+        steps: RunInfo['steps'];
+        questions: readonly Pick<RunInfo['questions'][number], 'commandNumber' | 'askedAt'>[];
+      }
+    >
   >;
 
   /** Describes the run that was open last, without opening it. */
@@ -318,6 +326,10 @@ export interface SimulatorRequests {
   metricChanges: Call<
     OfPartition & { frame: FrameIndex },
     Tagged<'metricChanges', { last: readonly (FrameIndex | null)[] }>
+  >;
+  health: Call<
+    OfRun & { frame: FrameIndex },
+    Tagged<'health', { changes: readonly TimedHealth[] }>
   >;
 
   // The requests of the inspector's Logs tab. The files in replica-logs/ describe them.

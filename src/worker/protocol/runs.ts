@@ -23,6 +23,7 @@ import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { RunFaults } from './faults';
+import type { HealthChange } from '#engine/health';
 import type { MetricTile, Staging, Subject } from './subject';
 import type { TryItInfo } from './try-it';
 import type { Mark } from '#engine/mark';
@@ -46,7 +47,7 @@ export interface FramesParams extends FrameRange {
   readonly columns: number;
   /** The first offset to include; by default the window shows the end of the logs. */
   readonly heldAt?: Offset | undefined;
-  /** The JMX names of the metrics that the user has pinned to the stage. */
+  /** The JMX names of the metrics that the user has pinned. */
   readonly pinnedMetrics?: readonly string[];
 }
 
@@ -165,6 +166,17 @@ export interface ExerciseSummary {
   readonly solvedBy: { readonly runId: string; readonly frame: FrameIndex } | null;
 }
 
+/** What happened in a run, for the list of runs, which does not replay them. */
+export interface RunDigest {
+  /** When the run was last saved, in ms since 1970. */
+  readonly savedMs: number;
+  /** How much cluster time the run covers. */
+  readonly lengthMs: Ms;
+  readonly shrinks: number;
+  readonly elections: number;
+  readonly lost: number;
+}
+
 /** A user's run as the catalogue lists it. A damaged run has a `problem`, can be exported, and is never changed. */
 export interface RunSummary {
   readonly runId: string;
@@ -172,6 +184,8 @@ export interface RunSummary {
   readonly scenarioId: string | null;
   readonly forkedFrom: { readonly runId: string; readonly step: CommandNumber } | null;
   readonly commandCount: number;
+  /** Absent if the run is not stored, or an older release stored it. */
+  readonly digest?: RunDigest | undefined;
   /** Set only if the run is an attempt at a challenge. */
   readonly isAttempt?: true;
   readonly problem: string | null;
@@ -436,9 +450,10 @@ export interface FrameData {
     /** Whether a question comes before frame `to`, so that the picture must not hint at the answer. */
     readonly isAsked: boolean;
   };
+  /** The metrics that the current step names, and then the pinned ones. */
   readonly tiles: readonly MetricTile[];
-  /** How many metrics the user has pinned. */
-  readonly pinnedTiles: number;
+  /** The health of all partitions, as of its latest change. */
+  readonly health: HealthChange;
   /**
    * All partitions, present only in the cluster view. `view` then shows an arbitrary partition, so read only what all share
    * from it.
@@ -452,6 +467,11 @@ export interface FrameData {
   readonly group?: FrameGroup;
   /** The metrics that count over all partitions; absent in a run with one partition. */
   readonly metricTotals?: MetricTotals;
+}
+
+/** A change in the health of the partitions, with its cluster time. */
+export interface TimedHealth extends HealthChange {
+  readonly nowMs: Ms;
 }
 
 /** The caption at a frame: the step that has just happened, or else what a command did, or else what holds the cluster up. */

@@ -5,6 +5,7 @@
   import type { RunInfo } from '#worker/protocol/index';
   import { StepCode } from '../../drawing';
   import { getRunContext } from '../../run/context';
+  import NamedMetrics from '../metrics/NamedMetrics.svelte';
   import Told from './Told.svelte';
 
   /** What the stage shows, as a headline and its reason. While a step plays, only its name. */
@@ -21,6 +22,7 @@
   <Told text={caption.text} />
 </div>
 {#if code !== undefined}<StepCode {...code} />{/if}
+<NamedMetrics />
 {#if story.awaited !== null}
   <button type="button" class="text-button" onclick={story.replay}>
     <RotateCcw />
