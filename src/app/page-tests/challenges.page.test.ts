@@ -19,7 +19,7 @@ import {
   textOf,
 } from '../testing/user';
 
-const choose = (name: RegExp) => click(button(name, 'caption'));
+const choose = (name: RegExp) => click(button(name, 'inspector'));
 
 async function runForm({ menu, checkboxes, fields }: Extract<Action, { menu: unknown }>) {
   await act(...menu);

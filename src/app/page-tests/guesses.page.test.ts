@@ -14,8 +14,8 @@ import {
 } from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
-const next = () => click(button(/^Next/, 'caption'));
-const back = () => click(button(/Back/, 'caption'));
+const next = () => click(button(/^Next/, 'step-buttons'));
+const back = () => click(button(/Back/, 'step-buttons'));
 
 test('a lesson opens at its start, and Next leads to its first event', async () => {
   await open('#/kafka/how-a-record-is-committed/0');
@@ -39,7 +39,7 @@ test('a verdict stands above its step, and takes no press of its own', async () 
   );
   await expectText('step-code', /fetch_followers_once.*after follower catch-up: \[1, 2\] HW: 1/);
   expect(frame()).toBe(7);
-  expect(await button(/^Next/, 'caption')).toHaveFocus();
+  expect(await button(/^Next/, 'step-buttons')).toHaveFocus();
   await back();
   expect((await find('caption')).contains(document.activeElement)).toBe(true);
   await click(button('{1, 2}', 'caption'));
@@ -59,7 +59,7 @@ test('a loss is announced only after the question about it, whose verdict leads 
   await find('guess-verdict');
   await expectText('stage', 'then lost');
   await find('caption-alert');
-  await button(/^Try it/, 'caption');
+  await button(/^Try it/, 'step-buttons');
 });
 
 test('the control that a lesson asks for does what Next does, and starts no branch', async () => {
@@ -68,7 +68,7 @@ test('the control that a lesson asks for does what Next does, and starts no bran
   await click(button('Pause broker 3.', 'stage'));
   await expectText('invitation', 'Resume broker 3.');
   await expect.poll(() => location.hash).toBe('#/kafka/leader-and-followers/37');
-  expect(await button(/^Next/, 'caption')).toHaveFocus();
+  expect(await button(/^Next/, 'step-buttons')).toHaveFocus();
   await next();
   await expectAbsent('invitation');
   await expectAbsent('invited-control');
@@ -112,7 +112,7 @@ test('a Try it names a region when it is entered, and gives its rule after the l
 
 test('Next leads to the Try it of a scenario that has no takeaway, and Back returns', async () => {
   await open('#/kafka/follower-gc-pause/back');
-  await click(button(/^Try it/, 'caption'));
+  await click(button(/^Try it/, 'step-buttons'));
   await expectText('caption', 'without a fetch');
   await back();
   await expectText('caption', 'Broker 3 rejoins the ISR');

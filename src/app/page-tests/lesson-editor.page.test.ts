@@ -164,7 +164,7 @@ test('the end of one’s own lesson leads to My lessons', async () => {
   await edit('Done');
   await press('End');
   for (const name of [/^Try it/, /^Next/, /^Try the challenge/, /^Finish/])
-    await click(button(name, 'caption'));
+    await click(button(name, 'inspector'));
   await expectText('my-lessons', 'Leader failover');
 });
 

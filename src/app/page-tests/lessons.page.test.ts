@@ -90,12 +90,12 @@ test('Next is the one primary button, and plays the lesson instead of leaving it
   await open(`${LESSON}/healthy`);
   const from = frame();
   await expectAbsent('controls');
-  const next = await button(/^Next/, 'caption');
+  const next = await button(/^Next/, 'step-buttons');
   expect([...document.querySelectorAll('button.primary')]).toEqual([next]);
   await click(next);
   await expectText('caption-text', 'from broker 3 to the leader');
   expect(location.hash).toMatch(/slow-follower\/\d+$/);
-  await click(button(/Back/, 'caption'));
+  await click(button(/Back/, 'step-buttons'));
   expect(frame()).toBe(from);
 });
 
@@ -108,7 +108,7 @@ test('while a prediction is open neither events nor notes tell what comes', asyn
   };
   await open(`${EXPERIMENT}/5`);
   await expectButtons(6, 4);
-  await click(button(/^Next/, 'caption'));
+  await click(button(/^Next/, 'step-buttons'));
   await click(button('{1, 2}', 'caption'));
   await expectButtons(11, 7);
 });
@@ -119,9 +119,9 @@ test('the next event is revealed only after the prediction', async () => {
   await tab('Upcoming');
   await expectText('next', 'Answer the question');
   expect(textOf(await find('timeline-area'))).not.toContain('arrives at');
-  await click(button(/^Next/, 'caption'));
+  await click(button(/^Next/, 'step-buttons'));
   await click(button('acknowledged', 'caption'));
-  await click(button(/Back/, 'caption'));
+  await click(button(/Back/, 'step-buttons'));
   await expectText('timeline-area', 'arrives at');
 });
 
@@ -140,7 +140,7 @@ test('the notes list the sources of a scenario', async () => {
 });
 
 test('a lesson ends with a takeaway and a challenge, and leads to the next lesson', async () => {
-  const choose = (name: RegExp) => click(button(name, 'caption'));
+  const choose = (name: RegExp) => click(button(name, 'inspector'));
   await open('#/kafka/deposed-leader-is-fenced');
   expect(frame()).toBe(0);
   await press('End');

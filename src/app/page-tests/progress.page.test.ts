@@ -26,7 +26,7 @@ import {
 } from '../testing/user';
 
 const LESSON = 'how-a-record-is-committed';
-const choose = (name: RegExp) => click(button(name, 'caption'));
+const choose = (name: RegExp) => click(button(name, 'inspector'));
 
 /** Opens the link to the current frame in somebody else's browser. */
 async function passOn(): Promise<void> {

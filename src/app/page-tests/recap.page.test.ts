@@ -29,7 +29,7 @@ async function answer(hash: string, choice: string): Promise<void> {
 
 test('the recap lists the predictions whose first answer was wrong, and links to them', async () => {
   await answer('#/kafka/unclean-leader-election/offline', '3');
-  await click(button(/Back/, 'caption'));
+  await click(button(/Back/, 'step-buttons'));
   await click(button('no leader', prediction()));
   await answer('#/kafka/log-truncation/elected', '2');
   await open('#/recap');

@@ -68,7 +68,7 @@ test('an open prediction leaves what comes blank', async () => {
   await expectText(WORDS, `Frame ${asked},`);
   expect(textOf(await find(WORDS))).not.toMatch(new RegExp(`Frame ${asked + 1},|AlterPartition`));
 
-  await click(button(/^Next/, 'caption'));
+  await click(button(/^Next/, 'step-buttons'));
   await click(button('3', 'caption'));
   await expectText(WORDS, `Frame ${asked + 1},`);
   await expectText(WORDS, 'AlterPartition');
@@ -79,7 +79,7 @@ test('the timeline shows the ISR’s future once the question about it is answer
   const marks = async () =>
     within(await byRole('group', 'Tracks')).getAllByRole('img', { name: /^Broker 3/ }).length;
   const whileAsked = await marks();
-  await click(button(/^Next/, 'caption'));
+  await click(button(/^Next/, 'step-buttons'));
   await click(button('{1, 2}', 'caption'));
   await expectAbsent('timeline-hidden');
   expect(await marks()).toBeGreaterThan(whileAsked);

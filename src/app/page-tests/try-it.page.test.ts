@@ -68,7 +68,7 @@ test('of many quick moves the last one wins, and the lesson does not count as se
 });
 
 test('it comes between the last step and the takeaway, in both directions', async () => {
-  const choose = (name: RegExp) => click(button(name, 'caption'));
+  const choose = (name: RegExp) => click(button(name, 'inspector'));
   await open(`${LESSON}/metrics`);
   await choose(/Try it/);
   await find('try-it');
@@ -78,7 +78,7 @@ test('it comes between the last step and the takeaway, in both directions', asyn
   await find('try-it');
   await choose(/Back/);
   await expectAbsent('try-it');
-  await button(/Try it/, 'caption');
+  await button(/Try it/, 'step-buttons');
 });
 
 test('a command starts a branch, which survives a reload and leads back', async () => {

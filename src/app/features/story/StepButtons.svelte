@@ -40,7 +40,7 @@
   }
 </script>
 
-<div>
+<div data-testid="step-buttons">
   {@render children()}
   <button
     type="button"
