@@ -3,7 +3,10 @@ import { boxOf } from './box-of';
 import { openMenuOf } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
-test('a fault follows the pointer, and the run follows the fault @rest', async ({ simulator, page }) => {
+test('a fault follows the pointer, and the run follows the fault @rest', async ({
+  simulator,
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox');
   await simulator.press('5');
@@ -26,15 +29,17 @@ test('a fault follows the pointer, and the run follows the fault @rest', async (
     await bar.hover({ force: true });
     await page.mouse.down();
     const chapters = () => timeline.getByRole('list').innerHTML();
-    const [x, y] = [(await xOf('.fault')) - 20, (await boxOf(bar)).y];
-    await page.mouse.move(x + 40, y, { steps: 3 });
+    const [x, y] = [(await boxOf(simulator.timeline)).x + 130, (await boxOf(bar)).y];
+    await page.mouse.move(x + 8, y, { steps: 3 });
     const held = await chapters();
     await page.mouse.move(x, y, { steps: 10 });
     await expect(bar).not.toHaveAttribute('aria-valuetext', before);
     await simulator.idle();
     expect(await chapters()).toBe(held);
     await expect
-      .poll(async () => Math.abs((await xOf('[aria-label*="crashed"]')) - (await xOf('.fault .bar'))))
+      .poll(async () =>
+        Math.abs((await xOf('[aria-label*="crashed"]')) - (await xOf('.fault .bar'))),
+      )
       .toBeLessThan(20);
   }
 

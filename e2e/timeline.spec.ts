@@ -13,20 +13,35 @@ async function openCrashes(simulator: SimulatorPage, crashes: number): Promise<v
     { type: 'start', node: 1 + (at % 3) },
     { type: 'advanceClock', ms: 10_000 },
   ]).flat();
-  const run = { format: 'isrscope-run/1', title: 'Crashes', modelId: 'kafka', scenarioId: null, commands };
+  const run = {
+    format: 'isrscope-run/1',
+    title: 'Crashes',
+    modelId: 'kafka',
+    scenarioId: null,
+    commands,
+  };
   await simulator.open('#/library');
   await simulator.page
     .getByLabel('Open a file')
-    .setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(run)) });
+    .setInputFiles({
+      name: 'run.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(JSON.stringify(run)),
+    });
   await expect(simulator.timeline).toBeVisible();
   await simulator.idle();
 }
 
 /** Clicks near the end of each chapter in view, and expects the playhead at its step. */
 async function hitEveryChapter({ page, timeline }: SimulatorPage): Promise<void> {
-  const chapters = await page.getByTestId('chapter').evaluateAll((all) =>
-    all.map((each) => ({ name: each.ariaLabel, box: each.getBoundingClientRect().toJSON() as DOMRect })),
-  );
+  const chapters = await page
+    .getByTestId('chapter')
+    .evaluateAll((all) =>
+      all.map((each) => ({
+        name: each.ariaLabel,
+        box: each.getBoundingClientRect().toJSON() as DOMRect,
+      })),
+    );
   const { right } = await boxOf(timeline);
   const whole = chapters.filter(({ box }) => box.right < right - 60);
   expect(whole.length).toBeGreaterThan(3);
@@ -36,7 +51,10 @@ async function hitEveryChapter({ page, timeline }: SimulatorPage): Promise<void>
   }
 }
 
-test('a lesson’s timeline previews its steps, and keeps its height and its answers @rest', async ({ simulator, page }) => {
+test('a lesson’s timeline previews its steps, and keeps its height and its answers @rest', async ({
+  simulator,
+  page,
+}) => {
   await simulator.open('#/kafka/deposed-leader-is-fenced/0');
   const size = await boxOf(timelineOf(page));
   const { x, y, width } = await boxOf(simulator.timeline);
@@ -63,16 +81,23 @@ test('a lesson’s timeline previews its steps, and keeps its height and its ans
     expect(await boxOf(timelineOf(page))).toEqual(size);
     await expect(timelineOf(page).locator('button, [tabindex]')).toHaveCount(4);
     await page.getByRole('button', { name: 'Brokers and faults' }).click();
-    await expect(timelineOf(page).getByRole('img', { name: /^Broker 1.*thinks it leads/ })).toBeVisible();
-    const overflowing = timelineOf(page).locator('[data-testid="chapter"], .period').evaluateAll((all) =>
-      all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent),
-    );
+    await expect(
+      timelineOf(page).getByRole('img', { name: /^Broker 1.*thinks it leads/ }),
+    ).toBeVisible();
+    const overflowing = timelineOf(page)
+      .locator('[data-testid="chapter"], .period')
+      .evaluateAll((all) =>
+        all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent),
+      );
     expect(await overflowing).toEqual([]);
     expect(await violationsInBothThemes(page, { within: '[data-timeline]' })).toEqual([]);
   });
 });
 
-test('every step of a recovery can be hit, and a long run stays within reach @rest', async ({ simulator, page }) => {
+test('every step of a recovery can be hit, and a long run stays within reach @rest', async ({
+  simulator,
+  page,
+}) => {
   await openCrashes(simulator, 8);
   await simulator.timeline.press('Home');
   await simulator.idle();
@@ -86,7 +111,10 @@ test('every step of a recovery can be hit, and a long run stays within reach @re
   expect(await violationsInBothThemes(page, { within: '[data-timeline]' })).toEqual([]);
 });
 
-test('a phone has a thin timeline, whose menu leads to the faults @rest', async ({ simulator, page }) => {
+test('a phone has a thin timeline, whose menu leads to the faults @rest', async ({
+  simulator,
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openCrashes(simulator, 1);
   expect((await boxOf(timelineOf(page))).height).toBeLessThan(60);

@@ -6,6 +6,7 @@ import { isShareCode } from '#input/share-code';
 import {
   durationsResponse,
   framesResponse,
+  healthResponse,
   metricChangesResponse,
   overviewResponse,
   sentencesResponse,
@@ -60,7 +61,10 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     return await queue.run(async () => {
       await repository.refresh();
       const all = [...found, ...(await scenarios.userLessons())];
-      return { type: 'catalogue', catalogue: catalogueOf(all, exercises, repository) } as const;
+      return {
+        type: 'catalogue',
+        catalogue: await catalogueOf(all, exercises, repository),
+      } as const;
     });
   },
   learnEntries: async ({ queue, scenarios }, { ids }) => {
@@ -208,6 +212,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   explain: investigating((code) => partitionQuery(code.explainResponse)),
   explainState: investigating((code) => partitionQuery(code.explainStateResponse)),
   metricChanges: partitionQuery(metricChangesResponse),
+  health: query(healthResponse),
   replicaLogs: investigating((code) => partitionQuery(code.replicaLogsResponse)),
   fetchTable: investigating((code) => partitionQuery(code.fetchTableResponse)),
   storedLogs: investigating((code) => queued(code.storedLogsResponse)),

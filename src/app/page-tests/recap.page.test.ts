@@ -29,7 +29,7 @@ async function answer(hash: string, choice: string): Promise<void> {
 
 test('the recap lists the predictions whose first answer was wrong, and links to them', async () => {
   await answer('#/kafka/unclean-leader-election/offline', '3');
-  await click(button(/Back/, 'caption'));
+  await click(button(/Back/, 'step-buttons'));
   await click(button('no leader', prediction()));
   await answer('#/kafka/log-truncation/elected', '2');
   await open('#/recap');
@@ -53,9 +53,7 @@ test('the recap claims only the lessons and challenges that were done', async ()
   await link('Go on to lesson 2');
   const rows = [...(await find('recap-lessons')).children].map(textOf);
   expect(rows[1]).toContain('Not finished · Challenge not solved');
-  expect(rows[lessonNumberOf('log-truncation') - 1]).toContain(
-    'Not started · Challenge not solved Your writes were acknowledged',
-  );
+  expect(rows[lessonNumberOf('log-truncation') - 1]).toMatch(/Not started · Challenge not solved$/);
   expect(rows[9]).toContain('Finished · Challenge solved');
 });
 

@@ -45,7 +45,7 @@ test.each(sampled(['leader-crash', 'slow-follower'], 2))(
   'the view agrees with the Metrics panel in %s',
   async (scenario) => {
     await open(`#/kafka/${scenario}/0${VIEW}`);
-    await tab('Metrics');
+    await tab('All metrics');
     let at = 7;
     for (let time = 0; time < sampleSize(5); time += 1) {
       at = (at * 31 + 17) % (lastFrame() + 1);
@@ -68,7 +68,7 @@ test('an open prediction leaves what comes blank', async () => {
   await expectText(WORDS, `Frame ${asked},`);
   expect(textOf(await find(WORDS))).not.toMatch(new RegExp(`Frame ${asked + 1},|AlterPartition`));
 
-  await click(button(/^Next/, 'caption'));
+  await click(button(/^Next/, 'step-buttons'));
   await click(button('3', 'caption'));
   await expectText(WORDS, `Frame ${asked + 1},`);
   await expectText(WORDS, 'AlterPartition');

@@ -1,4 +1,5 @@
 import type { Failure, Request, RequestType, ResponseTo, RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import t from '#texts/run';
 import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 
@@ -24,6 +25,7 @@ const OF_LIVE_PLAY: ReadonlySet<RequestType> = new Set(['advanceLive', 'trimLive
 /** The requests that mean something only in the run that was on screen when they were made. */
 const OF_SHOWN_RUN: ReadonlySet<RequestType> = new Set([
   ...OF_PARTITION,
+  'health',
   'debrief',
   'storedLogs',
   'compareLogs',
@@ -93,7 +95,7 @@ export class RequestState {
         (seen.runId === current.runId && current.frames < seen.frames) ||
         ('after' in request && request.after >= current.frames);
       const isLiveOver =
-        OF_LIVE_PLAY.has(request.type) && (!current.isOwn || current.redo !== null);
+        OF_LIVE_PLAY.has(request.type) && (!isOwn(current) || current.redo !== null);
       if (isReplaced || (hasFailed && (isShortened || isLiveOver))) throw new OutdatedRequest();
     };
     if (isOfShownRun) dropIfOutdated();

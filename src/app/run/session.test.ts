@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OpeningRequest, Request } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import { lesson } from '#worker/testing/lesson';
 import { RunPlayer } from './run-player.svelte';
 import { deleteRun } from './run-files';
@@ -142,6 +143,17 @@ test('a run that is shown anew keeps the move that is under way', async () => {
   expect(session.index).toBe(lastFrame);
 });
 
+test('the list of runs says when each was saved and what happened in it', async () => {
+  const { session } = world();
+  await session.start(START);
+  await session.create(lesson.modelId, lesson.config, { scenarioId: null, title: 'Mine' });
+  await session.perform({ type: 'promote', broker: 2 });
+  await session.refreshCatalogue();
+  expect(session.catalogue?.runs).toMatchObject([
+    { title: 'Mine', digest: { savedMs: expect.any(Number), elections: 1, lost: 0 } },
+  ]);
+});
+
 test('the open run can be deleted: what it came from is opened first', async () => {
   const { session } = world();
   await session.start(START);
@@ -156,10 +168,10 @@ test('the open run can be deleted: what it came from is opened first', async () 
   expect(session.index).toBe(0);
   await deleteRun(session, branch);
   expect(session.run?.scenarioId).toBe(lesson.id);
-  expect(session.run?.isOwn).toBe(false);
+  expect(isOwn(session.run)).toBe(false);
   await session.create(lesson.modelId, lesson.config, { scenarioId: null, title: 'Empty' });
   await deleteRun(session, session.run?.runId ?? '');
-  expect(session.run?.scenarioId).toBe(lesson.id);
+  expect(session.run).toMatchObject({ scenarioId: null, isEphemeral: true, config: lesson.config });
   expect(session.catalogue?.runs).toEqual([]);
   expect(session.failure).toBeNull();
 });

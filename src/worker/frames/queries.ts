@@ -3,6 +3,7 @@ import { WINDOW_RECORDS_MAX } from '#core/limits';
 import { MEASURED_FRAMES_MAX } from '#engine/frame-times';
 import { lanesOf } from '#engine/lanes';
 import { FAULT_MARKS } from '#engine/mark';
+import { healthUpTo } from '#engine/health';
 import { lastMetricChanges } from '#engine/partitions/metric-totals';
 import { playingMs } from '#engine/playback/transition';
 import { modelOf } from '#models/index';
@@ -22,6 +23,8 @@ import { wrongInput } from '../validation/rejection';
 export const FRAMES_MAX = 400;
 /** The most sentences or durations in one response. */
 const SENTENCES_MAX = 1_000;
+/** The most changes in a chart. More could not be told apart in its width. */
+const HEALTH_CHANGES_MAX = 100;
 
 /** The frames of a range as the page draws them, at most {@link FRAMES_MAX}. */
 export function framesResponse(track: TrackHandle, params: FramesParams, script: Script) {
@@ -91,6 +94,16 @@ export function metricChangesResponse(track: TrackHandle, { frame }: { frame: Fr
     checkFrame(track, frame, 'frame'),
   );
   return { type: 'metricChanges', last } as const;
+}
+
+/** The latest changes in the partitions' health up to a frame, each with its cluster time. */
+export function healthResponse(track: TrackHandle, { frame }: { frame: FrameIndex }) {
+  const changes = healthUpTo(
+    track.health,
+    checkFrame(track, frame, 'frame'),
+    HEALTH_CHANGES_MAX,
+  ).map((change) => ({ ...change, nowMs: track.rows.nowMs[change.frame] ?? 0 }));
+  return { type: 'health', changes } as const;
 }
 
 export function rangeOf(range: FrameRange, maxLength: number): FrameRange {

@@ -23,6 +23,7 @@ import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { RunFaults } from './faults';
+import type { HealthChange } from '#engine/health';
 import type { MetricTile, Staging, Subject } from './subject';
 import type { TryItInfo } from './try-it';
 import type { PlayingAxis } from '#engine/frame-times';
@@ -57,7 +58,7 @@ export interface FramesParams extends FrameRange {
   readonly columns: number;
   /** The first offset to include; by default the window shows the end of the logs. */
   readonly heldAt?: Offset | undefined;
-  /** The JMX names of the metrics that the user has pinned to the stage. */
+  /** The JMX names of the metrics that the user has pinned. */
   readonly pinnedMetrics?: readonly string[];
 }
 
@@ -176,6 +177,17 @@ export interface ExerciseSummary {
   readonly solvedBy: { readonly runId: string; readonly frame: FrameIndex } | null;
 }
 
+/** What happened in a run, for the list of runs, which does not replay them. */
+export interface RunDigest {
+  /** When the run was last saved, in ms since 1970. */
+  readonly savedMs: number;
+  /** How much cluster time the run covers. */
+  readonly lengthMs: Ms;
+  readonly shrinks: number;
+  readonly elections: number;
+  readonly lost: number;
+}
+
 /** A user's run as the catalogue lists it. A damaged run has a `problem`, can be exported, and is never changed. */
 export interface RunSummary {
   readonly runId: string;
@@ -183,18 +195,17 @@ export interface RunSummary {
   readonly scenarioId: string | null;
   readonly forkedFrom: { readonly runId: string; readonly step: CommandNumber } | null;
   readonly commandCount: number;
+  /** Absent if the run is not stored, or an older release stored it. */
+  readonly digest?: RunDigest | undefined;
   /** Set only if the run is an attempt at a challenge. */
   readonly isAttempt?: true;
   readonly problem: string | null;
 }
 
 /** Everything about the open run that does not depend on the frame. */
-export interface RunInfo {
-  readonly kind: 'scenario' | 'tryIt' | 'whatIf' | 'sandbox' | 'branch' | 'attempt' | 'exercise';
+interface AnyRun {
   readonly runId: string;
   readonly title: string;
-  /** True for a user's run, which commands extend; false for a scenario's own run, which never changes. */
-  readonly isOwn: boolean;
   readonly modelId: string;
   readonly modelTitle: string;
   /** The acks of the newest produce command; null if the run has none. */
@@ -225,27 +236,10 @@ export interface RunInfo {
   /** The user's newest commands, apart from live play. Each entry has its command's type as its label, and no text. */
   readonly commands: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
-  /** Empty in a user's run, a Try it and a what-if. */
-  readonly invitations: readonly Invitation[];
-  /** The sandbox's goals that the run has met. Empty unless the run is the user's and belongs to no scenario. */
-  readonly goals: MetGoals;
   /** The lesson's takeaway and challenge; null if there are none, or if the run is a branch that left the lesson before them. */
   readonly conclusion: ConclusionInfo | null;
-  /** The slider, switch and result of a lesson's Try it; null unless the run is one position of that Try it. */
-  readonly tryIt: TryItInfo | null;
   /** Whether the run's lesson has a Try it. */
   readonly hasTryIt: boolean;
-  /** The frame that shows a lesson's problem, for its article and the title card of its video; null if the run is no such lesson. */
-  readonly symptomAt: FrameIndex | null;
-  /** Present only if the run is a what-if, which answers a question from a talk's audience. */
-  readonly whatIf?: {
-    readonly question: string;
-    /** The heading of the closing slide. `causes` are the lines below it. */
-    readonly outcome: string;
-    readonly causes: readonly string[];
-    /** The whole answer, for the speaker's notes. */
-    readonly notes: readonly string[];
-  };
   /** The settings that a what-if can ask about, such as `acks=1`. */
   readonly otherSettings?: readonly OtherSetting[];
   /** The sources that the scenario is based on; empty if the run's configuration differs from the scenario's. */
@@ -266,10 +260,6 @@ export interface RunInfo {
   } | null;
   /** This run and all runs that share an ancestor with it, such as a scenario's run and its branches, oldest first. */
   readonly family: readonly RunBranch[];
-  /** If the run was made for its lesson's challenge, an id that all branches of that attempt share. */
-  readonly attemptId: string | null;
-  /** The exercise that the run was made for. It solves no other. */
-  readonly exerciseId: string | null;
   readonly exercises: readonly { readonly exerciseId: string; readonly frame: FrameIndex }[];
   readonly role: 'writer' | 'reader';
   /** The names of the commands that undo and redo would affect; null if there is none. */
@@ -471,9 +461,10 @@ export interface FrameData {
     /** Whether a question comes before frame `to`, so that the picture must not hint at the answer. */
     readonly isAsked: boolean;
   };
+  /** The metrics that the current step names, and then the pinned ones. */
   readonly tiles: readonly MetricTile[];
-  /** How many metrics the user has pinned. */
-  readonly pinnedTiles: number;
+  /** The health of all partitions, as of its latest change. */
+  readonly health: HealthChange;
   /**
    * All partitions, present only in the cluster view. `view` then shows an arbitrary partition, so read only what all share
    * from it.
@@ -487,6 +478,11 @@ export interface FrameData {
   readonly group?: FrameGroup;
   /** The metrics that count over all partitions; absent in a run with one partition. */
   readonly metricTotals?: MetricTotals;
+}
+
+/** A change in the health of the partitions, with its cluster time. */
+export interface TimedHealth extends HealthChange {
+  readonly nowMs: Ms;
 }
 
 /** The caption at a frame: the step that has just happened, or else what a command did, or else what holds the cluster up. */
@@ -532,4 +528,39 @@ export interface FrameSentence {
   /** The sentence of the frame's summary, if it has one. */
   readonly headline?: string;
   readonly error: string | null;
+}
+
+/** What a run is for, with the facts that only such a run has. */
+export type RunKind =
+  /** A lesson or a scenario as its author wrote it. */
+  | {
+      readonly kind: 'scenario';
+      readonly invitations: readonly Invitation[];
+      /** The frame that shows a lesson's problem, for its article and the title card of its video; null if it names none. */
+      readonly symptomAt: FrameIndex | null;
+    }
+  /** One position of a lesson's Try it. */
+  | { readonly kind: 'tryIt'; readonly tryIt: TryItInfo }
+  /** The answer to a question from a talk's audience. */
+  | { readonly kind: 'whatIf'; readonly whatIf: WhatIfInfo }
+  /** A user's run that began without a scenario. `goals` are those that it has met. */
+  | { readonly kind: 'sandbox'; readonly goals: MetGoals }
+  /** A user's run that began as a scenario. */
+  | { readonly kind: 'branch' }
+  /** A user's attempt at a lesson's challenge. All branches of one attempt share its id. */
+  | { readonly kind: 'attempt'; readonly attemptId: string }
+  /** A user's run that was made for an exercise. It solves no other. */
+  | { readonly kind: 'exercise'; readonly exerciseId: string };
+
+export type RunInfo = AnyRun & RunKind;
+
+export type RunOfKind<Kind extends RunKind['kind']> = Extract<RunInfo, { readonly kind: Kind }>;
+
+interface WhatIfInfo {
+  readonly question: string;
+  /** The heading of the closing slide. `causes` are the lines below it. */
+  readonly outcome: string;
+  readonly causes: readonly string[];
+  /** The whole answer, for the speaker's notes. */
+  readonly notes: readonly string[];
 }

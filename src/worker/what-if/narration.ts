@@ -93,7 +93,6 @@ export function narrationOf(
         kind: 'whatIf' as const,
         language: chosen().language,
         steps: withEventFrames(track, steps),
-        tryIt: null,
         whatIf,
       };
     },
@@ -128,7 +127,6 @@ function scriptOf(track: TrackHandle, given: Staging, stops: Script['stops']): S
     use: 'lesson',
     named: [],
     withheld: [],
-    hasTiles: false,
     unusedCards: given.unusedCards.filter((card) => card === 'consumer'),
     longestLog:
       given.longestLog === null

@@ -2,7 +2,7 @@
   import { durationText } from '../../ui/layout/duration';
   import { textWidth } from '../../ui/layout/text';
   import { STEP_LOOKS } from '../step-look';
-  import type { Piece } from './axis';
+  import { AXIS_SIZES, type Piece } from './axis';
   import { chapterWord } from './chapter-word';
   import { isTold } from './secrets';
   import t from '#texts/timeline';
@@ -63,7 +63,7 @@
       {/if}
     {:else if piece.kind === 'gap'}
       <li class="gap" style:left="{left}px" style:width="{right - left}px">
-        {#if !thin && right - left > PADDING}
+        {#if !thin && right - left >= AXIS_SIZES.full.gap - 1}
           {isTold(piece, told) ? t().waitLength(durationText(piece.ms)) : '…'}
         {/if}
       </li>

@@ -78,8 +78,9 @@
 <style>
   .popup {
     position: absolute;
-    bottom: calc(100% + var(--space-1));
+    bottom: calc(100% + var(--space-4));
     z-index: 5;
+    border-color: var(--wire);
     overflow: clip;
     pointer-events: none;
     will-change: translate;

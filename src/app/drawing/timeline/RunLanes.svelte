@@ -2,6 +2,7 @@
   import type { Attachment } from 'svelte/attachments';
   import type { Highlight } from '#core/subject';
   import { positionAt, timeAt } from '#engine/frame-times';
+  import { isOwn } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import FaultBars from './FaultBars.svelte';
   import Lanes from './Lanes.svelte';
@@ -19,7 +20,7 @@
   const { view, held, shown } = $derived(timeline);
   const { run } = $derived(shown);
   // A challenge must not be solved by deleting its fault.
-  const isEditable = $derived(editsFaults && run.isOwn && !commands.isInChallenge);
+  const isEditable = $derived(editsFaults && isOwn(run) && !commands.isInChallenge);
 
   /** The lanes show what a dragged fault changes. A draft has other frames than the held axis, so cluster time relates the two. */
   const xOf = $derived.by(() => {
@@ -47,7 +48,7 @@
         withheld={withheld.split(',') as Highlight[]}
       />
     </div>
-    {#if run.faults !== null && (isEditable || run.tryIt !== null)}
+    {#if run.faults !== null && (isEditable || run.kind === 'tryIt')}
       <FaultBars faults={run.faults} {timeline} {isEditable} />
     {/if}
   </div>

@@ -35,7 +35,7 @@
   const { run, overview } = $derived(session);
   const highWindow = new MediaQuery('height >= 720px');
   let chosen = $state<boolean | null>(null);
-  const isSandbox = $derived(editsFaults && run?.isOwn === true && run.scenarioId === null);
+  const isSandbox = $derived(editsFaults && run?.kind === 'sandbox');
   const hasLanes = $derived(chosen ?? (isSandbox && !thin && highWindow.current));
 </script>
 

@@ -6,6 +6,7 @@
 </script>
 
 <script lang="ts">
+  import { isOwn } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import { durationText } from '../../ui/layout/duration';
   import { observeSize } from '../../ui/observe-size';
@@ -85,7 +86,7 @@
     {@const RunLanes = lanesChunk.load().module?.default}
     {#if RunLanes !== undefined}<RunLanes {timeline} {editsFaults} {scrubbing} />{/if}
   {/if}
-  {#if run.isOwn}
+  {#if isOwn(run)}
     {@const endX = player.isLive ? playheadX : view.xOf(Infinity)}
     <!-- These cover the room for what is yet to happen, including the frames that live play has computed ahead. -->
     <div class="ahead"><div style:transform="translateX({endX}px)"></div></div>

@@ -36,6 +36,7 @@ function axisFor(
       firstFrame: last.frame + 1,
       frame,
       nowMs: 0,
+      atMs: 0,
       text: null,
     };
   });

@@ -28,6 +28,10 @@ test.each([
   expect(placeBars([draggedBar(bar, grip, 100, scene)], view)).toMatchObject([{ from, to }]);
 });
 
+test('a start follows the pointer through a chapter of 2 ms', () => {
+  expect(draggedBar(bar, 'start', -30, scene)).toMatchObject({ fromFrame: 1.85, fromMs: 1_002 });
+});
+
 test('a whole bar follows the pointer with its start, and keeps its duration', () => {
   expect(draggedBar(bar, 'whole', -300, scene)).toMatchObject({
     fromFrame: 0.5,

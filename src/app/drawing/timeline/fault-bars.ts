@@ -105,18 +105,24 @@ export function shiftedBar(bar: FaultBar, grip: Grip, ms: Ms, times: FrameTimes)
   };
 }
 
-/** A bar after the pointer has moved a grip by `px`. The grip's edge gets the cluster time of the place that it is moved to. */
+/**
+ * A bar after the pointer has moved a grip by `px`. The grip's edge gets the cluster time of its new place. It follows the
+ * pointer through a chapter too, although hardly any time passes there.
+ */
 export function draggedBar(
   bar: FaultBar,
   grip: Grip,
   px: number,
   { view, times }: Scene,
 ): FaultBar {
-  const x = clamp(view.xOf(grip === 'end' ? (bar.toFrame ?? Infinity) : bar.fromFrame), {
-    min: 0,
-    max: view.width,
-  });
+  const edge = view.xOf(grip === 'end' ? (bar.toFrame ?? Infinity) : bar.fromFrame);
+  const x = clamp(edge, { min: 0, max: view.width });
   if (grip === 'end' && x + px > view.xOf(Infinity)) return shiftedBar(bar, grip, Infinity, times);
-  const msAt = (at: number): Ms => timeAt(times, view.positionAt(at));
-  return shiftedBar(bar, grip, Math.round(msAt(x + px) - msAt(x)), times);
+  const position = view.positionAt(x + px);
+  const ms = Math.round(timeAt(times, position) - timeAt(times, view.positionAt(x)));
+  const shifted = shiftedBar(bar, grip, ms, times);
+  if (grip === 'end') return { ...shifted, toFrame: Math.max(bar.fromFrame, position) };
+  if (x !== edge) return shifted;
+  const toFrame = bar.hasLength ? shifted.toFrame : position;
+  return { ...shifted, fromFrame: Math.min(position, toFrame ?? Infinity), toFrame };
 }

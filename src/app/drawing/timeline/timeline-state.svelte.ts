@@ -1,5 +1,6 @@
 import { lastUpTo } from '#engine/last-up-to';
 import type { Overview, RunInfo, StepInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 import { shownSteps } from '../../run/shown-steps';
 import { AXIS_SIZES, axisOf, type Axis, type FrameRange } from './axis';
@@ -40,13 +41,13 @@ export class TimelineState {
       range: { ...range, last: Math.min(range.last, run.frames - 1) },
       width: this.width,
       size: AXIS_SIZES[thin ? 'thin' : 'full'],
-      grows: run.isOwn,
+      grows: isOwn(run),
     });
   });
   /** The px through which the view can move. */
   readonly length: number = $derived.by(() => {
     const { length } = this.axis;
-    const needsRoom = this.shown.run.isOwn && length > this.width * 0.95;
+    const needsRoom = isOwn(this.shown.run) && length > this.width * 0.95;
     return length + (needsRoom ? SPARE_ROOM * this.width : 0);
   });
   /** The px of the axis at the left edge. It follows the playhead, but holds still under a pressed pointer. */
@@ -67,10 +68,9 @@ export class TimelineState {
   });
   /** The last frame that the pointer can reach. A challenge can start at an earlier step, and the rest of the lesson may be its solution. */
   private readonly lastReachable: number = $derived.by(() => {
-    const { isOwn, conclusion } = this.shown.run;
-    return (
-      (this.context.commands.isInChallenge && !isOwn ? conclusion?.startsAt : null) ?? Infinity
-    );
+    const { run } = this.shown;
+    const isBeforeAttempt = this.context.commands.isInChallenge && !isOwn(run);
+    return (isBeforeAttempt ? run.conclusion?.startsAt : null) ?? Infinity;
   });
   /** The last frame that is no secret. */
   readonly told: number = $derived.by(() =>
@@ -78,10 +78,9 @@ export class TimelineState {
   );
   /** The end of the last chapter that is not blank. A lesson shows no chapter ahead of the playhead. */
   readonly shownTo: number = $derived.by(() => {
-    const { isOwn, tryIt, frames } = this.shown.run;
-    return isOwn || tryIt !== null
-      ? Math.max(this.current, Math.min(this.told, frames - 1))
-      : this.current;
+    const { run } = this.shown;
+    const isOpen = isOwn(run) || run.kind === 'tryIt';
+    return Math.max(this.current, isOpen ? Math.min(this.told, run.frames - 1) : 0);
   });
 
   constructor(

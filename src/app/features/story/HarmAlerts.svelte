@@ -5,7 +5,8 @@
 
   /** Says that records have been lost, and at the Internals level that an invariant was violated. Each alert leads to its reason. */
   const { showsLosses, onwhy }: { showsLosses: boolean; onwhy: () => void } = $props();
-  const { session, narrative, detail, debriefing, prompts } = getRunContext();
+  const { session, narrative, detail, debriefing, prompts, predictions, openFolds } =
+    getRunContext();
 
   const isLossAsked = $derived(
     session.moment !== null && hasAskedLoss(session.moment.frame, session.run?.questions ?? []),
@@ -13,7 +14,9 @@
   const isQuiet = $derived(prompts.current !== null || debriefing.shown !== null);
   const loss = $derived(showsLosses && !isQuiet && !isLossAsked ? narrative.lossNotice : null);
   const violated = $derived(
-    detail.level === 'internals' && !isQuiet ? narrative.violatedSoFar.length : 0,
+    detail.level === 'internals' && !isQuiet && predictions.nextUnansweredAt === null
+      ? narrative.violatedSoFar.length
+      : 0,
   );
   const isOnlyGap = $derived(
     loss === null &&
@@ -39,7 +42,10 @@
       type="button"
       class={isOnlyGap ? 'tone-warn' : 'tone-bad'}
       data-testid="invariant-alert"
-      onclick={onwhy}
+      onclick={() => {
+        openFolds.add('invariants');
+        onwhy();
+      }}
     >
       {isOnlyGap ? t().knownGap : t().invariantsViolated(violated)}
     </button>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import t from '#texts/embed';
-  import WhyTab from '../../features/why/WhyTab.svelte';
+  import EmbedWhy from './EmbedWhy.svelte';
   import shellTexts from '#texts/shell';
   import { untrack } from 'svelte';
   import { stageColumns, phoneStageHeight } from '../../drawing/layout';
@@ -47,7 +47,7 @@
   const { run, moment } = $derived(session);
   const { scene } = embedding;
   const projector = new Chunk(() => import('./EmbedProjector.svelte'));
-  const isProjected = $derived(given.isProjected && !run?.tryIt);
+  const isProjected = $derived(given.isProjected && run?.kind !== 'tryIt');
   if (untrack(() => isProjected)) projector.load();
   void embedding.start();
 
@@ -132,7 +132,7 @@
   const isLaidOut = $derived(
     !embedding.isLoading &&
       width > 0 &&
-      (!run?.tryIt || !embedding.has('stage') || tryPanel.settled),
+      (run?.kind !== 'tryIt' || !embedding.has('stage') || tryPanel.settled),
   );
   $effect(() => {
     // In a frame with room to spare, only the stage shows that something below it has changed.
@@ -249,7 +249,7 @@
             <MainDiagram {run} {moment} width={stageWidth} height={stageHeight} {phone} />
           {/if}
         </section>
-        {#if run.tryIt !== null}
+        {#if run.kind === 'tryIt'}
           {@const { tryIt } = run}
           <div class="try">
             <ChunkOutlet chunk={tryPanel}>
@@ -274,7 +274,7 @@
       <!-- A pane that scrolls must be reachable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel flow" id="side-panel" aria-label={t().why} tabindex="0">
-        <WhyTab {run} {moment} asksQuestions />
+        <EmbedWhy {run} {moment} />
       </section>
     {/if}
   {/if}
