@@ -21,27 +21,23 @@ async function openCrashes(simulator: SimulatorPage, crashes: number): Promise<v
     commands,
   };
   await simulator.open('#/library');
-  await simulator.page
-    .getByLabel('Open a file')
-    .setInputFiles({
-      name: 'run.json',
-      mimeType: 'application/json',
-      buffer: Buffer.from(JSON.stringify(run)),
-    });
+  await simulator.page.getByLabel('Open a file').setInputFiles({
+    name: 'run.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify(run)),
+  });
   await expect(simulator.timeline).toBeVisible();
   await simulator.idle();
 }
 
 /** Clicks near the end of each chapter in view, and expects the playhead at its step. */
 async function hitEveryChapter({ page, timeline }: SimulatorPage): Promise<void> {
-  const chapters = await page
-    .getByTestId('chapter')
-    .evaluateAll((all) =>
-      all.map((each) => ({
-        name: each.ariaLabel,
-        box: each.getBoundingClientRect().toJSON() as DOMRect,
-      })),
-    );
+  const chapters = await page.getByTestId('chapter').evaluateAll((all) =>
+    all.map((each) => ({
+      name: each.ariaLabel,
+      box: each.getBoundingClientRect().toJSON() as DOMRect,
+    })),
+  );
   const { right } = await boxOf(timeline);
   const whole = chapters.filter(({ box }) => box.right < right - 60);
   expect(whole.length).toBeGreaterThan(3);

@@ -1,21 +1,17 @@
 import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { MINIKAFKA_LOAD } from '#bench/long-run';
 import {
   act,
   button,
   click,
   expectSentence,
   expectText,
-  field,
   find,
   frame,
-  idle,
   open,
   press,
   pressOn,
   textOf,
-  upload,
 } from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';

@@ -1,10 +1,8 @@
-import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { sampled, sampleSize } from '#testing/sweep';
 import { metric } from '../testing/metrics';
 import {
   button,
-  byRole,
   click,
   dialog,
   expectAbsent,

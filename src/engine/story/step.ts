@@ -5,7 +5,7 @@ import type { Situation } from '#core/invariant';
 import { lastUpTo } from '../last-up-to';
 
 /** What a step can be about, the most serious first. */
-export const STEP_KINDS = [
+const STEP_KINDS = [
   'loss',
   'duplicate',
   'twoLeaders',

@@ -21,27 +21,21 @@
   const { pieces, current, shownTo, told, thin }: Props = $props();
 
   const FONT = { size: 12.5, bold: true, snug: true };
-  /** The px of a chapter that its name cannot use. */
-  const PADDING = 30;
+  /** The px of a chapter that its name cannot use, with and without an icon. */
+  const PADDING = { icon: 30, plain: 10 };
 
+  /** A chapter shows its icon with its step's name or with one word. A narrower one shows only the word, or else only the icon. */
   function lookOf(piece: Piece) {
     const { step, left, right } = piece;
-    const fitting = (...names: string[]) =>
-      names.find((name) => textWidth(name, FONT) + PADDING <= right - left);
-    if (!isTold(piece, told))
-      return {
-        ...STEP_LOOKS.unknown,
-        tone: 'plain',
-        name: t().hiddenFuture,
-        label: fitting(t().chapterQuestion),
-      };
     const mark = step?.mark ?? 'open';
-    const word = chapterWord(mark);
-    return {
-      ...STEP_LOOKS[mark],
-      name: step?.name ?? t().tailName,
-      label: fitting(step?.name ?? word, word),
-    };
+    const look = isTold(piece, told)
+      ? { ...STEP_LOOKS[mark], name: step?.name ?? t().tailName, word: chapterWord(mark) }
+      : { ...STEP_LOOKS.unknown, tone: 'plain', name: t().hiddenFuture, word: t().chapterQuestion };
+    const fits = (text: string, padding: number) => textWidth(text, FONT) + padding <= right - left;
+    const names = step !== undefined && isTold(piece, told) ? [look.name, look.word] : [look.word];
+    const label = names.find((name) => fits(name, PADDING.icon));
+    const isPlain = label === undefined && fits(look.word, PADDING.plain);
+    return { ...look, label: isPlain ? look.word : label, hasIcon: !isPlain && right - left >= 24 };
   }
 </script>
 
@@ -68,17 +62,17 @@
         {/if}
       </li>
     {:else}
-      {@const { Icon, tone, name, label } = lookOf(piece)}
+      {@const { Icon, tone, name, label, hasIcon } = lookOf(piece)}
       <li
         class="block reached tone-{tone}"
-        class:unnamed={label === undefined}
+        class:centred={label === undefined || !hasIcon}
         data-testid="chapter"
         aria-label={name}
         aria-current={end === current ? 'step' : undefined}
         style:left="{left}px"
         style:width="{right - left}px"
       >
-        {#if !thin && right - left >= 24}<Icon strokeWidth={2.5} />{label}{/if}
+        {#if !thin}{#if hasIcon}<Icon strokeWidth={2.5} />{/if}{label}{/if}
       </li>
     {/if}
   {/each}
@@ -109,7 +103,7 @@
     color: var(--tone);
     font-weight: 600;
   }
-  .unnamed {
+  .centred {
     justify-content: center;
     padding: 0;
   }

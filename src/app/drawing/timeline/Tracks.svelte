@@ -183,8 +183,9 @@
   }
   .playhead::before {
     content: '';
-    inset: -2px -6px auto;
-    height: 52px;
+    inset: -3px -6px auto;
+    box-sizing: border-box;
+    height: 54px;
     border: 2.5px solid var(--page);
     border-radius: 7px;
     background: var(--ink);
@@ -230,12 +231,12 @@
     top: 10px;
   }
   .thin .playhead {
-    top: 22px;
+    top: var(--row);
     height: calc(100% - var(--row));
   }
   .thin .playhead::before {
-    inset: -11px -10px auto;
-    height: 22px;
+    inset: -34px -11px auto;
+    height: 24px;
     border-width: 3px;
     border-radius: 50%;
   }

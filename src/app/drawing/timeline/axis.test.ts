@@ -36,7 +36,6 @@ function axisFor(
       firstFrame: last.frame + 1,
       frame,
       nowMs: 0,
-      atMs: 0,
       text: null,
     };
   });
