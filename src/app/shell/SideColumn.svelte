@@ -35,7 +35,7 @@
     readonly next?: StoryButton | undefined;
   }
   const { run, inspector, head, links, request, alerts = 'all', back, ...given }: Props = $props();
-  const { session, caption, prompts, debriefing } = getRunContext();
+  const { session, caption, prompts, debriefing, openFolds } = getRunContext();
   const parts = $derived(investigate.module);
 
   const isDebriefing = $derived(debriefing.shown !== null && parts !== null);
@@ -136,6 +136,7 @@
         <HarmAlerts
           showsLosses={alerts === 'all'}
           onwhy={() => {
+            openFolds.add('invariants');
             inspector.enter('why');
           }}
         />
