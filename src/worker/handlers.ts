@@ -10,7 +10,7 @@ import {
   metricChangesResponse,
   overviewResponse,
   sentencesResponse,
-  timeRangeResponse,
+  faultFramesResponse,
 } from './frames/queries';
 import {
   lazy,
@@ -205,7 +205,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
   frames: scriptedQuery(framesResponse),
   overview: scriptedQuery(overviewResponse),
-  timeRange: scriptedQuery(timeRangeResponse),
+  faultFrames: scriptedQuery(faultFramesResponse),
   spaceTime: investigating((code) => partitionQuery(code.spaceTimeResponse)),
   sentences: scriptedQuery(sentencesResponse),
   durations: scriptedQuery(durationsResponse),
