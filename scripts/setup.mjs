@@ -7,7 +7,6 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { findChromium, findFirefox, NO_CHROMIUM } from './browsers.mjs';
-import { describeRange, satisfies } from './node-range.mjs';
 import { findWebKit } from './webkit.mjs';
 
 const HEADLESS_SHELL = '/usr/bin/chromium-headless-shell';
@@ -31,10 +30,11 @@ try {
 
 function checkNode() {
   const { engines } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
-  if (satisfies(process.versions.node, engines.node)) return;
+  const lowest = parseInt(engines.node.replace('>=', ''));
+  if (parseInt(process.versions.node) >= lowest) return;
   fail(
-    `Node ${process.versions.node} is not supported. isrscope needs Node ${describeRange(engines.node)}.`,
-    'Install one from https://nodejs.org, or run `nvm install 24`, and try again.',
+    `Node ${process.versions.node} is not supported. isrscope needs Node ${lowest} or later.`,
+    `Install it from https://nodejs.org, or run \`nvm install ${lowest}\`, and try again.`,
   );
 }
 

@@ -1,4 +1,5 @@
-// Node 20 does not run TypeScript: bundle an entry file with Vite, then import the bundle.
+// Bundles an entry file with Vite, then imports the bundle. Node's type stripping is not enough, because the sources
+// import without file extensions, and their lessons and texts need Vite's plugins.
 import { existsSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -28,7 +29,7 @@ export async function importTypeScript(entry) {
       build: {
         ssr: file,
         outDir,
-        target: 'node20',
+        target: 'node26',
         sourcemap: 'inline',
         copyPublicDir: false,
         // One file, because the folder is gone by the time of a dynamic import.

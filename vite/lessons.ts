@@ -12,7 +12,7 @@ const DOCUMENT =
 
 let compiler: Promise<typeof Compiler> | undefined;
 
-/** Bundled on first use, since most scripts import no lesson, and Node 20 runs no TypeScript. */
+/** Bundled on first use, since most scripts import no lesson, and Node cannot resolve its imports without extensions. */
 async function loadCompiler(): Promise<typeof Compiler> {
   const outDir = mkdtempSync(join(tmpdir(), 'isrscope-lessons-'));
   try {

@@ -13,7 +13,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # The tests install Debian's browsers.
-    container: node:24-bookworm
+    container: node:26-bookworm
     timeout-minutes: 300
     env:
       # Firefox does not start as root in a home folder that belongs to another user.

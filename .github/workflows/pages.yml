@@ -19,7 +19,7 @@ jobs:
   build:
     runs-on: ubuntu-latest
     # The reference screenshots are those of Debian's Chromium, which the tests install.
-    container: node:24-bookworm
+    container: node:26-bookworm
     timeout-minutes: 75
     permissions:
       contents: read

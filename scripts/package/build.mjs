@@ -61,7 +61,7 @@ export async function buildCommandLine(entries, outDir) {
       ssr: true,
       outDir,
       emptyOutDir: true,
-      target: 'node20',
+      target: 'node26',
       copyPublicDir: false,
       license: { fileName: 'LICENSES.md' },
       rolldownOptions: {

@@ -2,8 +2,5 @@
 import { pathToFileURL } from 'node:url';
 
 export async function importTypeScript(file) {
-  if (!process.features.typescript) {
-    throw new Error(`${file} is TypeScript, which needs Node 22.18 or newer. Or write it as .mjs.`);
-  }
   return await import(pathToFileURL(file).href);
 }
