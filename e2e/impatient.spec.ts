@@ -1,6 +1,6 @@
 // A user who never waits for the page. `SEED` repeats the choices, though not their timing, and `ACTIONS` sets their number.
 import type { Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { faultRunFile } from '#bench/fault-run';
 import { expect, test } from './simulator-page';
 
@@ -114,7 +114,7 @@ for (const [place, enter, landmark] of [
       const banners = await watchBanners(page);
       await enter(page);
       await page.locator(landmark).first().waitFor();
-      const actions = fc.sample(fc.noBias(action), { seed: SEED, numRuns: ACTIONS });
+      const actions = await fc.sample(fc.noBias(action), { seed: SEED, numRuns: ACTIONS });
       for (const [index, next] of actions.entries()) {
         await act(page, next);
         if ((index + 1) % ROUND === 0) await enter(page);

@@ -3,4 +3,4 @@ import { importTypeScript } from './typescript.mjs';
 
 process.setSourceMapsEnabled(true);
 const { main } = await importTypeScript('src/cli/walks.ts');
-process.exitCode = main(process.argv.slice(2), console);
+process.exitCode = await main(process.argv.slice(2), console);

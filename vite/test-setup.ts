@@ -1,5 +1,5 @@
 // Runs before each unit test file.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { CLI_TOOLS } from '#cli/tools';
 import { choose, ENGLISH } from '#i18n/texts';

@@ -27,7 +27,10 @@ interface Plan {
  * Logs for each switch (by default all) and seed one line of JSON, with the walks that it took and the shrunk run.
  * Answers the exit code: 1 when no seed found anything for a switch; 2, before any walk, for a wrong argument.
  */
-export function main(args: readonly string[], out: Pick<Console, 'log' | 'error'>): number {
+export async function main(
+  args: readonly string[],
+  out: Pick<Console, 'log' | 'error'>,
+): Promise<number> {
   let plan: Plan;
   try {
     plan = planOf(args);
@@ -40,7 +43,7 @@ export function main(args: readonly string[], out: Pick<Console, 'log' | 'error'
   const missing = new Set(targets);
   for (const target of targets) {
     for (let seed = first; seed < first + seeds; seed += 1) {
-      const find = search(target, { seed, skip: 0, walksMax, hasTopics });
+      const find = await search(target, { seed, skip: 0, walksMax, hasTopics });
       if (find !== null) missing.delete(target);
       const run = find && shrink(target, find);
       const searched = { switched: target.switched, seed, walks: find?.walks ?? null };

@@ -16,9 +16,9 @@ const kept = scenarios.filter(
 describe('random walks with one older rule', () => {
   it.each(sampled(VIOLATIONS, 12))(
     '$switched: walk $walks of seed $seed breaks $invariant, and shrinks to $scenario',
-    (violation) => {
+    async (violation) => {
       const { seed, walks, invariant } = violation;
-      const find = search(violation, {
+      const find = await search(violation, {
         seed,
         skip: Math.max(0, walks - WALKS_MAX),
         walksMax: WALKS_MAX,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   EMPTY_LIST,
@@ -19,13 +19,13 @@ function listOf(length: number, measure = LOWEST) {
   return list;
 }
 
-test('a summary list behaves like an array, and earlier versions do not change', () => {
+test('a summary list behaves like an array, and earlier versions do not change', async () => {
   const value = fc.nat(1_000);
   const change = fc.oneof(
     fc.record({ add: fc.array(value, { maxLength: 200, size: 'max' }) }),
     fc.record({ upTo: value, replacement: fc.option(value, { nil: undefined }) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change), (changes) => {
       let list: SummaryList<number, number> = EMPTY_LIST;
       let array: number[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   append,
@@ -19,7 +19,7 @@ function vectorOf(size: number): Vector<number> {
 }
 
 describe('vector', () => {
-  test('is the same as an array under any sequence of append, take and replace', () => {
+  test('is the same as an array under any sequence of append, take and replace', async () => {
     const operation = fc.oneof(
       fc.record({ kind: fc.constant('append' as const), count: fc.integer({ min: 1, max: 1500 }) }),
       fc.record({
@@ -31,7 +31,7 @@ describe('vector', () => {
         part: fc.double({ min: 0, max: 0.999, noNaN: true }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 12 }), (operations) => {
         let vector = emptyVector<number>();
         let array: number[] = [];

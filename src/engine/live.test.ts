@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/model';
@@ -39,13 +39,13 @@ const CASES: readonly [string, () => TrackHandle, Command][] = [
 ];
 
 describe.each(CASES)('live play in %s', (_, open, fault) => {
-  test('does not depend on the size of its ticks, nor on how far they ran ahead', () => {
+  test('does not depend on the size of its ticks, nor on how far they ran ahead', async () => {
     const ticks = fc.array(
       fc.record({ ms: fc.integer({ min: 1, max: 4_000 }), aheadMs: fc.nat(2_000) }),
       { minLength: 1, maxLength: 6 },
     );
-    fc.assert(
-      fc.property(ticks, ticks, (...stretches) => {
+    await fc.assert(
+      fc.property(fc.tuple(ticks, ticks), (stretches) => {
         const [ticked, whole] = [open(), open()];
         for (const stretch of stretches) {
           for (const { ms, aheadMs } of stretch) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#core/command';
 import { KAFKA_METRICS } from '#models/kafka/metrics/metrics';
@@ -58,8 +58,8 @@ function expectAllNoted<State>(
 }
 
 describe('the frame of a metric’s last change', () => {
-  it('is the one that reading every metric at every frame finds, in any run of Kafka', () => {
-    fc.assert(
+  it('is the one that reading every metric at every frame finds, in any run of Kafka', async () => {
+    await fc.assert(
       fc.property(anyWalk(25), ({ config, wishes }) => {
         expectAllNoted(kafka, KAFKA_METRICS, { config, commands: walk(config, wishes).commands });
       }),
@@ -67,8 +67,8 @@ describe('the frame of a metric’s last change', () => {
     );
   });
 
-  it('is so in any run of MiniKafka', () => {
-    fc.assert(
+  it('is so in any run of MiniKafka', async () => {
+    await fc.assert(
       fc.property(anyRun(40), (run) => {
         expectAllNoted(miniKafka, MINIKAFKA_METRICS, run);
       }),

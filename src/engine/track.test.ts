@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '#core/testing/defined';
 import type { Command } from '#core/command';
@@ -70,8 +70,8 @@ function framesByHand(config: ClusterConfig, commands: readonly Command[]): read
 }
 
 describe('a track of any run', () => {
-  it('has a well-formed state and logs without gaps after every command', () => {
-    fc.assert(
+  it('has a well-formed state and logs without gaps after every command', async () => {
+    await fc.assert(
       fc.property(anyRun(80), ({ config, commands }) => {
         const track = createTrack(miniKafka, config);
         for (const command of commands) {
@@ -84,8 +84,8 @@ describe('a track of any run', () => {
     );
   });
 
-  it('shows the frames that were made, from whatever checkpoint it replays them', () => {
-    fc.assert(
+  it('shows the frames that were made, from whatever checkpoint it replays them', async () => {
+    await fc.assert(
       fc.property(anyRun(LONG), ({ config, commands }) => {
         const track = play(config, commands);
         const made = framesByHand(config, commands);
@@ -98,8 +98,8 @@ describe('a track of any run', () => {
     );
   });
 
-  it('is the same when its commands are played again', () => {
-    fc.assert(
+  it('is the same when its commands are played again', async () => {
+    await fc.assert(
       fc.property(anyRun(80), ({ config, commands }) => {
         const track = play(config, commands);
         expect(play(track.config, track.commands)).toEqual(track);
@@ -108,8 +108,8 @@ describe('a track of any run', () => {
     );
   });
 
-  it('is plain data: a clone goes on like the original @full', () => {
-    fc.assert(
+  it('is plain data: a clone goes on like the original @full', async () => {
+    await fc.assert(
       fc.property(anyRun(LONG), fc.nat(), ({ config, commands }, cut) => {
         const at = commands.length === 0 ? 0 : cut % commands.length;
         const original = play(config, commands.slice(0, at));
@@ -125,8 +125,8 @@ describe('a track of any run', () => {
     );
   });
 
-  it('can be cut after any command and is then the run of the first commands', () => {
-    fc.assert(
+  it('can be cut after any command and is then the run of the first commands', async () => {
+    await fc.assert(
       fc.property(anyRun(LONG), fc.nat(), ({ config, commands }, cut) => {
         const commandNumber = cut % (commands.length + 1);
         const part = trackUpTo(play(config, commands), miniKafka, commandNumber);
@@ -136,8 +136,8 @@ describe('a track of any run', () => {
     );
   });
 
-  it('assigns every frame to its command and knows the state after it', () => {
-    fc.assert(
+  it('assigns every frame to its command and knows the state after it', async () => {
+    await fc.assert(
       fc.property(anyRun(LONG), ({ config, commands }) => {
         const track = play(config, commands);
         const made = framesByHand(config, commands);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MemoryKeyValue } from '#worker/storage/memory-key-value';
 import { FailingKeyValue, testSimulation } from '#worker/testing/worlds';
@@ -74,7 +74,7 @@ async function check(inputs: fc.Arbitrary<string | Uint8Array | Promise<string>>
     }
     return false;
   }
-  const property = fc.asyncProperty(
+  const property = fc.property(
     inputs.map((input) => ({ input })),
     async ({ input }) => {
       const keys = await store.keys();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { outgoingTalk } from './outgoing';
 import { WITHOUT_METADATA } from './picture-metadata';
@@ -41,9 +41,9 @@ test('an SVG loses what its editor has recorded, and the metadata of its photos'
   );
 });
 
-test('a picture that is cut short anywhere is still read, and stays without metadata', () => {
+test('a picture that is cut short anywhere is still read, and stays without metadata', async () => {
   const type = fc.constantFrom('jpeg', 'png', 'webp', 'gif');
-  fc.assert(
+  await fc.assert(
     fc.property(type, fc.nat(800), (each, length) => {
       const cut = atob(PICTURES[each].tagged).slice(0, length);
       expect(WITHOUT_METADATA[each](cut)).not.toContain('SECRET');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readSubject, withSubject, type ExportSubject } from './single-file';
 
@@ -15,7 +15,7 @@ const hostile = fc.string({
 
 test('no text leaves the subject’s element, and every text is read back', async () => {
   await fc.assert(
-    fc.asyncProperty(hostile, hostile, async (title, text) => {
+    fc.property(hostile, hostile, async (title, text) => {
       const subject: ExportSubject = { kind: 'run', title, modelId: 'kafka', text };
       const html = await withSubject(`${START}earlier-subject${END}`, subject);
       const code = html.slice(START.length, -END.length);

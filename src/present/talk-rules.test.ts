@@ -1,6 +1,6 @@
 /** Gives talks with motion, and checks what the audience has seen by each stop. */
 import { setImmediate as nextTask } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { contentsOf, stageLayout } from '#app/drawing/layout';
 import { scenarios } from '#content/catalogue';
@@ -98,7 +98,7 @@ test('so does a talk with any steps of two lessons, in any order and between sli
     return fc.array(fc.constantFrom(SLIDE, SLIDE, ...steps), { minLength: 3, maxLength: 8 });
   });
   await fc.assert(
-    fc.asyncProperty(talks, (items) => expectRules([SLIDE, ...items, SLIDE])),
+    fc.property(talks, (items) => expectRules([SLIDE, ...items, SLIDE])),
     { numRuns: 10, endOnFailure: true },
   );
 });

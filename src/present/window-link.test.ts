@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { WindowLink, type WindowChannel } from './window-link.svelte';
 import type { Language } from '#i18n/languages';
@@ -162,7 +162,7 @@ test('in any order of opening, closing and reloading, both windows show the last
     action: fc.constantFrom('open', 'close', 'reload', 'move', 'move'),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(actions, { maxLength: 20, size: 'max' }), async (sequence) => {
+    fc.property(fc.array(actions, { maxLength: 20, size: 'max' }), async (sequence) => {
       const { open, wait } = world();
       const windows: Partial<Record<WindowRole, ReturnType<typeof open>>> = {};
       const running = new Set<WindowRole>();

@@ -1,5 +1,5 @@
 // Every text that says what became of records is compared with what the logs show.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NINE_DAYS } from '#content/essay/bad-days';
 import { CHOICES, DECISIONS, designOf, isRejected } from '#content/essay/design';
@@ -36,7 +36,7 @@ const WORDS = {
 const KINDS = ['lost', 'duplicated', 'reordered'] as const;
 
 async function walked(...walk: Parameters<typeof harmfulWalk>) {
-  const { config, commands } = harmfulWalk(...walk);
+  const { config, commands } = await harmfulWalk(...walk);
   const track = await openTrack('kafka', config);
   for (const command of commands) track.perform(command);
   return track;
@@ -145,7 +145,7 @@ const anyTrial = fc.record({
   day: fc.constantFrom(...NINE_DAYS),
 });
 
-test.each(sampled(fc.sample(fc.noBias(anyTrial), { seed: 1, numRuns: 240 }), 8))(
+test.each(sampled(await fc.sample(fc.noBias(anyTrial), { seed: 1, numRuns: 240 }), 8))(
   'the essay’s verdict on design %# and $day',
   async (trial) => {
     const { lost, duplicated } = fatesFromLogs(await replayTrial(trial));

@@ -32,17 +32,21 @@ function playedLive(seed: number): TrackHandle {
   return track;
 }
 
-const GENERATORS: Record<string, (seed: number) => TrackHandle> = {
+const GENERATORS: Record<string, (seed: number) => TrackHandle | Promise<TrackHandle>> = {
   ...Object.fromEntries(
-    Object.entries(RUNS).map(([name, runOf]) => [name, (seed: number) => played(runOf(seed))]),
+    Object.entries(RUNS).map(([name, runOf]) => [
+      name,
+      async (seed: number) => played(await runOf(seed)),
+    ]),
   ),
-  'harm and old versions': (seed) => played({ modelId: 'kafka', ...harmfulWalk(seed) }),
+  'harm and old versions': async (seed) =>
+    played({ modelId: 'kafka', ...(await harmfulWalk(seed)) }),
   'live play': playedLive,
 };
 
 interface Case {
   readonly name: string;
-  readonly play: () => TrackHandle;
+  readonly play: () => TrackHandle | Promise<TrackHandle>;
   readonly isIncident?: true;
 }
 
@@ -69,7 +73,7 @@ const rejected = new Map<string, boolean>();
 async function review(one: Case) {
   const known = reviewed.get(one);
   if (known !== undefined) return known;
-  const run = one.play();
+  const run = await one.play();
   const isExplained = one.isIncident === true || run.frameCount <= EXPLAINED_FRAMES_MAX;
   const debriefs = isExplained
     ? debriefsOf(await loadModel(run.modelId), run)

@@ -85,14 +85,16 @@ const SEEDS = Array.from({ length: 120 }, (_, seed) => seed + 1);
 describe.each(Object.entries(RUNS))('in random runs with %s', (_, runOf) => {
   const seeds = sampled(SEEDS, 15);
 
-  test('each ISR change, election, truncation, loss and fenced request lies in one step that names it', () => {
-    const counts = seeds.map((seed) => checkCoverage(played(runOf(seed))));
+  test('each ISR change, election, truncation, loss and fenced request lies in one step that names it', async () => {
+    const counts = await Promise.all(
+      seeds.map(async (seed) => checkCoverage(played(await runOf(seed)))),
+    );
     expect(counts.reduce((sum, count) => sum + count)).toBeGreaterThan(seeds.length);
   });
 
-  test('every prefix has the same closed steps', () => {
+  test('every prefix has the same closed steps', async () => {
     for (const seed of seeds) {
-      const run = runOf(seed);
+      const run = await runOf(seed);
       const whole = storyOf(played(run));
       const growing = played({ ...run, commands: [] });
       for (const command of run.commands) {

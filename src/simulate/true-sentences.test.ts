@@ -63,7 +63,7 @@ test('what an event’s sentence claims is true of the run', async () => {
     Array.from({ length: 600 }, (_, index) => index + 1),
     10,
   )) {
-    const { config, commands } = harmfulWalk(seed);
+    const { config, commands } = await harmfulWalk(seed);
     const run = await openTrack('kafka', config);
     for (const command of commands) run.perform(command);
     for (const track of eachPartition(run)) {

@@ -1,5 +1,5 @@
 import { fireEvent } from '@testing-library/dom';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import type { Scenario } from '#lessons/scenario';
@@ -153,7 +153,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     const texts = new Map<string, string>();
     for (const label of TEXTS) texts.set(label, await entered(label));
     let toMs = 6_000;
-    for (const action of fc.sample(anyAction, { seed, numRuns: 12 })) {
+    for (const action of await fc.sample(anyAction, { seed, numRuns: 12 })) {
       if (typeof action === 'string') {
         if (action === 'tab') await edit('Steps');
         if (action === 'reload') await reload();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import plain from '#content/course/leader-failover.md';
@@ -33,9 +33,9 @@ function stored(lesson: unknown): Scenario | null {
   }
 }
 
-function expectSameAfterReading(lessons: fc.Arbitrary<unknown>): void {
+async function expectSameAfterReading(lessons: fc.Arbitrary<unknown>): Promise<void> {
   const valid = lessons.map(stored).filter((lesson) => lesson !== null);
-  fc.assert(
+  await fc.assert(
     fc.property(valid, (lesson) => {
       expect(readBack(lesson), writeMarkdown(lesson)).toEqual(lesson);
     }),
@@ -60,8 +60,8 @@ describe.each([...ALL_COMMANDS])('the command %s', (type, { schema }) => {
     readCommand(JSON.stringify(command), 'kafka'),
   );
 
-  test('is one line that reads back the same, and that its usage begins like', () => {
-    const lines = fc.sample(commands, { numRuns: 60, seed: 1 }).map((command) => {
+  test('is one line that reads back the same, and that its usage begins like', async () => {
+    const lines = (await fc.sample(commands, { numRuns: 60, seed: 1 })).map((command) => {
       const line = writeCommand(command);
       expect(readCommand(line, 'kafka')).toEqual(command);
       return line;
@@ -77,7 +77,7 @@ describe('a random lesson reads back the same', () => {
     ...(name && { name }),
   }));
 
-  test('with any steps, captions and questions', () => {
+  test('with any steps, captions and questions', async () => {
     const entry = fc.record(
       {
         command: arbitraryOf(LESSON_PARTS.command),
@@ -86,14 +86,14 @@ describe('a random lesson reads back the same', () => {
       },
       { requiredKeys: ['command'] },
     );
-    expectSameAfterReading(
+    await expectSameAfterReading(
       fc
         .record({ start: step, steps: fc.array(entry, { maxLength: 3 }) })
         .map((own) => ({ ...plain, ...own })),
     );
   });
 
-  test('with any front matter and ending', () => {
+  test('with any front matter and ending', async () => {
     const names = [
       'title',
       'number',
@@ -113,7 +113,7 @@ describe('a random lesson reads back the same', () => {
         name === 'conclusion' ? conclusions : arbitraryOf(bare(entries[name])),
       ]),
     );
-    expectSameAfterReading(
+    await expectSameAfterReading(
       fc.record(model, { requiredKeys: [] }).map((own) => ({ ...plain, ...own })),
     );
   });
@@ -128,9 +128,9 @@ describe('a random lesson reads back the same', () => {
     { requiredKeys: ['takeaway', 'related'] },
   );
 
-  test('with any expectations of its steps', () => {
+  test('with any expectations of its steps', async () => {
     const checks = fc.array(arbitraryOf(LESSON_PARTS.expectation), { maxLength: 2 });
-    expectSameAfterReading(
+    await expectSameAfterReading(
       checks.map((own) => ({
         ...plain,
         checks: own.map((each) => ({ after: 'crash', expect: each })),
@@ -138,9 +138,9 @@ describe('a random lesson reads back the same', () => {
     );
   });
 
-  test('with any words in its Try it', () => {
+  test('with any words in its Try it', async () => {
     const tryIts = fc.constantFrom(...scenarios.filter(({ tryIt }) => tryIt));
-    expectSameAfterReading(
+    await expectSameAfterReading(
       fc.tuple(tryIts, anyText, anyText, anyText).map(([lesson, question, label, name]) => {
         const { slider, regions } = lesson.tryIt ?? {};
         const own = {
@@ -153,7 +153,7 @@ describe('a random lesson reads back the same', () => {
     );
   });
 
-  test('with any configuration', () => {
+  test('with any configuration', async () => {
     // A topic's schema depends on its value, so only the built-in scenarios have topics.
     const settings = without(configSchema.entries.kafka.wrapped.entries, 'topics');
     const changes = fc.record(
@@ -173,7 +173,7 @@ describe('a random lesson reads back the same', () => {
       { clients: arbitraryOf(configSchema.entries.clients) },
       { requiredKeys: [] },
     );
-    expectSameAfterReading(
+    await expectSameAfterReading(
       fc.tuple(defaults, fc.option(changes), clients).map(([{ modelId, config }, kafka, more]) => ({
         ...plain,
         modelId,

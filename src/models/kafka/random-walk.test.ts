@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lacksQuorum } from '#core/zone-view';
 import { sampleSize } from '#testing/sweep';
@@ -26,8 +26,8 @@ const SEED = process.env.KAFKA_SEED;
 const SETTINGS = SEED === undefined ? {} : { seed: wholeOption('KAFKA_SEED', SEED) };
 
 describe('any run of Kafka', () => {
-  it('breaks no invariant that must hold', () => {
-    fc.assert(
+  it('breaks no invariant that must hold', async () => {
+    await fc.assert(
       fc.property(anyWalk(WALK_STEPS), ({ config, wishes }) => {
         const { unexcused, commands } = walk(config, wishes);
         if (unexcused.length > 0) {
@@ -38,8 +38,8 @@ describe('any run of Kafka', () => {
     );
   });
 
-  it('is the same for the same configuration and commands', () => {
-    fc.assert(
+  it('is the same for the same configuration and commands', async () => {
+    await fc.assert(
       fc.property(anyWalk(WALK_STEPS), ({ config, wishes }) => {
         const [one, other] = [walk(config, wishes), walk(config, wishes)];
         expect(JSON.stringify(other.events)).toBe(JSON.stringify(one.events));
@@ -51,35 +51,39 @@ describe('any run of Kafka', () => {
 });
 
 describe('any run of an idempotent producer that only loses responses', () => {
-  const check = (
+  const check = async (
     orderedConnections: boolean,
     parameters: { numRuns: number; seed?: number; endOnFailure?: boolean },
   ) => {
-    fc.assert(
+    await fc.assert(
       fc.property(anyLossyWalk, (lossy) => {
         const { duplicated, acknowledged } = scoreAfter(lossy, orderedConnections);
         expect(duplicated, 'duplicates').toBe(0);
         expect(acknowledged).toBeGreaterThan(0);
       }),
-      { ...parameters, includeErrorInReport: true },
+      {
+        ...parameters,
+        noDefaultPlugins: true,
+        plugins: [fc.defaultReporter({ includeErrorInReport: true })],
+      },
     );
   };
 
-  it('writes no duplicate', () => {
-    check(true, { numRuns: Math.max(20, Math.ceil(RUNS / 4)), ...SETTINGS });
+  it('writes no duplicate', async () => {
+    await check(true, { numRuns: Math.max(20, Math.ceil(RUNS / 4)), ...SETTINGS });
   });
 
-  it('can write one without orderedConnections', () => {
-    expect(() => {
-      check(false, { numRuns: 20, seed: 1, endOnFailure: true });
-    }).toThrow('duplicates');
+  it('can write one without orderedConnections', async () => {
+    await expect(check(false, { numRuns: 20, seed: 1, endOnFailure: true })).rejects.toThrow(
+      'duplicates',
+    );
   });
 });
 
 describe('any run of Kafka with zones and voters', () => {
-  it('keeps the invariants, and the controller writes nothing without a majority', () => {
+  it('keeps the invariants, and the controller writes nothing without a majority', async () => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(anyZoneWalk(WALK_STEPS), ({ config, wishes }) => {
         const { unexcused, commands, events, state } = walk(config, wishes);
         expect(unexcused, JSON.stringify(commands)).toEqual([]);
@@ -117,9 +121,9 @@ function fetcherFaults(state: KafkaState): readonly Fetcher[] {
 }
 
 describe('any run of Kafka with several partitions', () => {
-  it('keeps the invariants of each, and loses no acknowledged record without an excuse', () => {
+  it('keeps the invariants of each, and loses no acknowledged record without an excuse', async () => {
     const lead = new Set<number | undefined>();
-    fc.assert(
+    await fc.assert(
       fc.property(anyTopicsWalk(WALK_STEPS), ({ config, wishes }) => {
         const { unexcused, commands, events, watches } = walk(config, wishes, (player) => {
           expect(fetcherFaults(player.state)).toEqual([]);
@@ -137,9 +141,9 @@ describe('any run of Kafka with several partitions', () => {
   });
 });
 
-it('any run of Kafka with outages keeps the invariants, and leaves no fetcher stuck', () => {
+it('any run of Kafka with outages keeps the invariants, and leaves no fetcher stuck', async () => {
   let statesWithOutage = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anyOutageWalk(WALK_STEPS), ({ config, wishes }) => {
       const { unexcused, commands } = walk(config, wishes, (player) => {
         expect(fetcherFaults(player.state)).toEqual([]);

@@ -1,6 +1,6 @@
 // The clock and the recorder skip work that cannot matter. These tests do that work anyway, along random walks.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { appendCommand, createTrack } from '#engine/track';
@@ -18,7 +18,10 @@ import { anyTopicsWalk, anyZoneWalk, walk } from './testing/walk';
 import { view } from './view';
 
 const sampling = { seed: 4, numRuns: IS_FULL ? 100 : 4 };
-const walks = [anyTopicsWalk(30), anyZoneWalk(30)].flatMap((any) => fc.sample(any, sampling));
+const walks = [
+  ...(await fc.sample(anyTopicsWalk(30), sampling)),
+  ...(await fc.sample(anyZoneWalk(30), sampling)),
+];
 /** The messages and timers that are followed after each command. */
 const STEPS = 40;
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSize } from '#testing/sweep';
 import { miniKafka } from './model';
@@ -63,8 +63,8 @@ function inconsistentByHand(frames: readonly Frame[]): number | null {
 }
 
 describe('the history of any run', () => {
-  it('has for each pair of logs their first difference', () => {
-    fc.assert(
+  it('has for each pair of logs their first difference', async () => {
+    await fc.assert(
       fc.property(anyRun(60), ({ config, commands }) => {
         for (const { after } of play(config, commands).frames) {
           for (const { brokers, offset } of after.history.divergences) {
@@ -78,8 +78,8 @@ describe('the history of any run', () => {
     );
   });
 
-  it('counts as lost what was acknowledged and is missing from the leader’s log', () => {
-    fc.assert(
+  it('counts as lost what was acknowledged and is missing from the leader’s log', async () => {
+    await fc.assert(
       fc.property(anyRun(60), ({ config, commands }) => {
         const { frames } = play(config, commands);
         const byHand = lostByHand(frames);
@@ -94,8 +94,8 @@ describe('the history of any run', () => {
     );
   });
 
-  it('counts every promise once, by its status', () => {
-    fc.assert(
+  it('counts every promise once, by its status', async () => {
+    await fc.assert(
       fc.property(anyRun(60), ({ config, commands }) => {
         const { frames } = play(config, commands);
         const { promises, counts } = frames.at(-1)?.after.history.produceRequests ?? {
@@ -119,8 +119,8 @@ describe('the history of any run', () => {
     );
   });
 
-  it('finds the first frame at which a read would contradict an earlier one', () => {
-    fc.assert(
+  it('finds the first frame at which a read would contradict an earlier one', async () => {
+    await fc.assert(
       fc.property(anyRun(60), ({ config, commands }) => {
         const { track, frames } = play(config, commands);
         const found = track.breaks.find(({ invariant }) => invariant === 'consistentReads');
@@ -130,8 +130,8 @@ describe('the history of any run', () => {
     );
   });
 
-  it('remembers the first leader of every epoch', () => {
-    fc.assert(
+  it('remembers the first leader of every epoch', async () => {
+    await fc.assert(
       fc.property(anyRun(60), ({ config, commands }) => {
         const { frames } = play(config, commands);
         const first = new Map<number, number>();

@@ -1,5 +1,5 @@
 /** Seeded runs of both models. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
 import { defined } from '#core/testing/defined';
@@ -30,12 +30,12 @@ export function played({ modelId, config, commands }: Run): TrackHandle {
 
 const walking =
   (walks: ReturnType<typeof anyWalk>) =>
-  (seed: number): Run => {
-    const { config, wishes } = defined(fc.sample(walks, { seed, numRuns: 1 })[0]);
+  async (seed: number): Promise<Run> => {
+    const { config, wishes } = defined((await fc.sample(walks, { seed, numRuns: 1 }))[0]);
     return { modelId: 'kafka', config, commands: walk(config, wishes).commands };
   };
 
-export const RUNS: Record<string, (seed: number) => Run> = {
+export const RUNS: Record<string, (seed: number) => Run | Promise<Run>> = {
   'one partition': walking(anyWalk(30)),
   zones: walking(anyZoneWalk(20)),
   'several partitions': walking(anyTopicsWalk(12)),
@@ -44,8 +44,8 @@ export const RUNS: Record<string, (seed: number) => Run> = {
     const { config, faults, lengthMs } = messOf(seed);
     return { modelId: 'kafka', config, commands: commandsWith(faults, lengthMs) };
   },
-  MiniKafka: (seed) => ({
+  MiniKafka: async (seed) => ({
     modelId: 'minikafka',
-    ...defined(fc.sample(anyRun(60), { seed, numRuns: 1 })[0]),
+    ...defined((await fc.sample(anyRun(60), { seed, numRuns: 1 }))[0]),
   }),
 };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GENERATIONS } from '#models/kafka/versions';
 import { IS_FULL, sampled } from '#testing/sweep';
@@ -14,7 +14,6 @@ import { runToNextStop } from './timeline';
 import { Visited } from './visited';
 import { stepsToSettle } from './witness';
 
-const SAMPLING = { seed: 1, unbiased: true };
 const TIMEOUT_MS = 600_000;
 
 /** Leans towards the settings in which a loss is hard to find. */
@@ -54,10 +53,9 @@ describe.each([
 ])('with $replicas replicas and $records records', ({ replicas, records, count }) => {
   test.each(sampled(ROW_IDS, 2, replicas))(
     '%s has the verdicts of the plain search',
-    (id) => {
+    async (id) => {
       const seed = 100 * replicas + 10 * records + ROW_IDS.indexOf(id);
-      for (const settings of fc.sample(anySettings(replicas), {
-        ...SAMPLING,
+      for (const settings of await fc.sample(fc.noBias(anySettings(replicas)), {
         seed,
         numRuns: count,
       })) {
@@ -131,7 +129,7 @@ function walk(settings: CheckSettings, id: RowId, moves: readonly Move[]) {
 // A verdict can be right although a prediction is wrong, because many runs lead to a loss.
 test(
   'no random run contradicts what was predicted after its last fault',
-  () => {
+  async () => {
     const anyMove = fc.record({
       points: fc.oneof(fc.nat(3), fc.nat(10), fc.nat(30)),
       writes: fc.boolean(),
@@ -147,7 +145,7 @@ test(
         expect(waitMs).toBeLessThanOrEqual(CONTINUE_LIMIT_MS);
       },
     );
-    fc.assert(property, { ...SAMPLING, numRuns: IS_FULL ? 5_000 : 25 });
+    await fc.assert(property, { seed: 1, plugins: [fc.unbiased()], numRuns: IS_FULL ? 5_000 : 25 });
   },
   TIMEOUT_MS,
 );

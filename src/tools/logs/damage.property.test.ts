@@ -1,5 +1,5 @@
 import { range } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sampled, sampleSize } from '#testing/sweep';
 import { safeToRestart } from './explain/restart';
@@ -68,8 +68,8 @@ test.each(Object.entries(REVERSIBLE))('%s changes nothing', (_, damage) => {
 
 test.each(Object.entries(LOSSY))(
   '%s gives the same states or a warning, and no new yes',
-  (_, damage) => {
-    fc.assert(
+  async (_, damage) => {
+    await fc.assert(
       fc.property(anyText, fc.integer({ min: 40, max: 200 }), (text, width) => {
         expectNoMisreading(damage(text, width), text);
       }),
@@ -78,8 +78,8 @@ test.each(Object.entries(LOSSY))(
   },
 );
 
-test('a text that breaks off gives the states of its whole lines or a warning', () => {
-  fc.assert(
+test('a text that breaks off gives the states of its whole lines or a warning', async () => {
+  await fc.assert(
     fc.property(anyText, fc.noBias(fc.nat()), (text, position) => {
       const end = position % text.length;
       const kept = text.slice(0, end);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Registration } from '#core/controller-view';
 import { defined } from '#core/testing/defined';
@@ -62,8 +62,8 @@ describe('reading the lines back gives states of the run, in order', () => {
     expect(found.some((state) => agrees(state, last ?? defined(log.registrations[0])))).toBe(true);
   });
 
-  it.each(sampled(GENERATIONS, 3))('random walks through Kafka %s', (version) => {
-    fc.assert(
+  it.each(sampled(GENERATIONS, 3))('random walks through Kafka %s', async (version) => {
+    await fc.assert(
       fc.property(anyWalk(30), ({ config: plain, wishes }) => {
         const config = {
           ...plain,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { subtitlesOf } from './subtitles';
 
@@ -15,8 +15,8 @@ const WORDS = [
   '“a” ',
 ];
 
-test('subtitles have every word in order, in at most two lines and 7 s', () => {
-  fc.assert(
+test('subtitles have every word in order, in at most two lines and 7 s', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.constantFrom(...WORDS), { minLength: 1, maxLength: 40, size: 'max' }),
       fc.integer({ min: 100, max: 90_000 }),

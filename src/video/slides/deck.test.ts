@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { readyMadeTalks } from '#content/talks/talks';
@@ -100,7 +100,7 @@ test('so has a talk with any steps of two lessons, in any order and between slid
     return fc.array(fc.constantFrom<PlaylistItem>(PAUSE, ...steps), { minLength: 2, maxLength: 6 });
   });
   await fc.assert(
-    fc.asyncProperty(talks, (items) => expectSamePresses([PAUSE, ...items, PAUSE])),
+    fc.property(talks, (items) => expectSamePresses([PAUSE, ...items, PAUSE])),
     { numRuns: 6, endOnFailure: true },
   );
 });

@@ -1,5 +1,5 @@
 // A heading is a promise to a client, so these tests write to the model and see whether it is kept.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { experienceOf } from '#core/client-experience';
 import type { Command } from '#core/command';
@@ -116,7 +116,7 @@ test('writes wait for a dead replica outside the ISR until the leader knows that
 
 test('in generated runs, a partition that is called writable acknowledges a write @full', async () => {
   await fc.assert(
-    fc.asyncProperty(anyTopicsWalk(6), async ({ config, wishes }) => {
+    fc.property(anyTopicsWalk(6), async ({ config, wishes }) => {
       const { commands } = walk(config, wishes);
       const track = await openTrack('kafka', config);
       for (const command of commands) track.perform(command);

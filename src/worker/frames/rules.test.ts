@@ -1,5 +1,5 @@
 // The rules and statuses of generated runs, compared with their events and logs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import type { Command } from '#core/command';
@@ -39,22 +39,23 @@ function played(run: { config: ClusterConfig; commands: readonly Command[] }, is
   return track;
 }
 
-const walking = (walks: ReturnType<typeof anyWalk>) => (seed: number) => {
-  const { config, wishes } = defined(fc.sample(walks, { seed, numRuns: 1 })[0]);
+const walking = (walks: ReturnType<typeof anyWalk>) => async (seed: number) => {
+  const { config, wishes } = defined((await fc.sample(walks, { seed, numRuns: 1 }))[0]);
   return played({ config, commands: walk(config, wishes).commands });
 };
 
-const RUNS: Record<string, (seed: number) => TrackHandle> = {
+const RUNS: Record<string, (seed: number) => TrackHandle | Promise<TrackHandle>> = {
   'one partition': walking(anyWalk(30)),
   zones: walking(anyZoneWalk(20)),
   'several partitions': walking(anyTopicsWalk(12)),
   outages: walking(anyOutageWalk(12)),
-  losses: (seed) => played(harmfulWalk(seed)),
+  losses: async (seed) => played(await harmfulWalk(seed)),
   'busy clients'(seed) {
     const { config, faults, lengthMs } = messOf(seed);
     return played({ config, commands: commandsWith(faults, lengthMs) });
   },
-  MiniKafka: (seed) => played(defined(fc.sample(anyRun(60), { seed, numRuns: 1 })[0]), true),
+  MiniKafka: async (seed) =>
+    played(defined((await fc.sample(anyRun(60), { seed, numRuns: 1 }))[0]), true),
 };
 
 const dataAt = (track: TrackHandle, index: number) =>
@@ -369,8 +370,8 @@ function checkSteps(run: TrackHandle): void {
 const SEEDS = Array.from({ length: sampleSize(12) }, (_, seed) => seed);
 
 describe.each(Object.entries(RUNS))('%s', (_, runOf) => {
-  test.each(SEEDS)('the rules and statuses of seed %i agree with its events', (seed) => {
-    checkRun(runOf(seed));
+  test.each(SEEDS)('the rules and statuses of seed %i agree with its events', async (seed) => {
+    checkRun(await runOf(seed));
   });
 });
 

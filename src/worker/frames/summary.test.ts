@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import type { Command } from '#core/command';
@@ -72,9 +72,9 @@ test.each([
   ['several partitions', anyTopicsWalk(8)],
 ])(
   'in random runs with %s, a caption agrees with its picture and is never a routine event, and one rejection is seen at a time',
-  (_, walks) => {
+  async (_, walks) => {
     for (const seed of SEEDS) {
-      const { config, wishes } = defined(fc.sample(walks, { seed, numRuns: 1 })[0]);
+      const { config, wishes } = defined((await fc.sample(walks, { seed, numRuns: 1 }))[0]);
       const track = trackOf(config, walk(config, wishes).commands);
       checkHeadlines(track);
       if (track.partitionNames.length > 0) checkHeadlines(track.inPartition(1));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { Command } from '#core/command';
@@ -39,7 +39,7 @@ const RUNS: [string, fc.Arbitrary<RandomRun>][] = [
 
 test.each(RUNS)('any run of %s survives its file and its link', async (modelId, runs) => {
   const titles = fc.string({ unit: 'grapheme', maxLength: 10 }).map((text) => `Run ${text}.`);
-  const property = fc.asyncProperty(runs, titles, fc.nat(), async (random, title, position) => {
+  const property = fc.property(runs, titles, fc.nat(), async (random, title, position) => {
     const sender = openTab();
     const { config, commands } = random;
     let { run } = await sender.ask({
@@ -95,7 +95,7 @@ test.each([
     const unchecked = `z.${defined(code.split('.')[3])}`;
     const codes = fc.oneof(mutated(code), mutated(unchecked), mutated(file).map(codeOf));
     const seen = new Set<string>();
-    const property = fc.asyncProperty(
+    const property = fc.property(
       codes.map((each) => ({ each })),
       async ({ each }) => {
         const store = new MemoryKeyValue();

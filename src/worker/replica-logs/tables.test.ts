@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { kafkaLoad, MINIKAFKA_LOAD } from '#bench/long-run';
 import type { Command } from '#core/command';
@@ -98,7 +98,7 @@ test.each([
 ] as const)('both tables agree with the frames of random runs of %s', async (_, modelId, runs) => {
   const anyOf: fc.Arbitrary<{ config: ClusterConfig; commands: readonly Command[] }> = runs;
   await fc.assert(
-    fc.asyncProperty(anyOf, async ({ config, commands }) => {
+    fc.property(anyOf, async ({ config, commands }) => {
       for (const track of eachPartition(await trackOf(modelId, config, commands))) {
         for (let frame = track.frameCount - 1; frame >= 0; frame -= 17) expectLogsAt(track, frame);
         expectFetchesOf(track);

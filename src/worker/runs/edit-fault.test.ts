@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import { busyKafka } from '#models/kafka/testing/busy';
@@ -40,7 +40,7 @@ test('any edit changes only its own bar, stores no draft, and is one step of und
     minLength: 1,
     maxLength: 3,
   });
-  const property = fc.asyncProperty(gestures, async (all) => {
+  const property = fc.property(gestures, async (all) => {
     const {
       tab,
       store,

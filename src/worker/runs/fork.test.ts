@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import type { Command } from '#core/command';
@@ -19,7 +19,7 @@ const SETTLE: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs:
 /** In `frozen-leader`: only the leader has “a”, and its first reply is on its way. */
 const SHOWN = 4;
 
-test('a fork has the frames of its run up to the one shown, and left alone the same future', () => {
+test('a fork has the frames of its run up to the one shown, and left alone the same future', async () => {
   const property = fc.property(anyWalk(6), fc.nat(), ({ config, wishes }, pick) => {
     const run = openTrackOf(kafka, config);
     for (const command of [...walk(config, wishes).commands, produce('z'), SETTLE])
@@ -45,7 +45,7 @@ test('a fork has the frames of its run up to the one shown, and left alone the s
     expect(rest.slice(0, future.length)).toEqual(future);
   });
   // A fixed seed: a rare walk piles up thousands of messages on a held link, and settling it takes very long.
-  fc.assert(property, { seed: 2, numRuns: sampleSize(100), endOnFailure: true });
+  await fc.assert(property, { seed: 2, numRuns: sampleSize(100), endOnFailure: true });
 });
 
 test('preview and next event start from the frame shown', async () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/model';
@@ -52,7 +52,7 @@ const config: fc.Arbitrary<ClusterConfig> = fc.record({
 
 test('a stored run is replayed to the same frames, whatever was done in it and in its branches', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       config,
       fc.array(fc.tuple(command, fc.double({ min: 0, max: 1, noNaN: true }), fc.boolean()), {
         minLength: 1,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
@@ -147,7 +147,7 @@ test('an isolation lasts exactly as long as one of its links is disconnected, ho
     { type: 'setLink', from: peer, to: 1, state: 'open' },
   ]);
   const orders = fc.shuffledSubarray(repairs, { minLength: repairs.length });
-  for (const order of fc.sample(orders, { seed: 1, numRuns: 20 })) {
+  for (const order of await fc.sample(orders, { seed: 1, numRuns: 20 })) {
     const run = await runOf({ type: 'disconnect', node: 1 });
     for (const repair of order) {
       run.perform(repair);

@@ -2,7 +2,7 @@
  * Three browsers change the same talk, lesson and run, and exchange files in any order. Each change appends a new
  * mark, so a version's marks say what it was edited from, and the test knows which versions must be there.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readAs } from '#files/read-file';
 import { writePlaylist } from '#files/write-playlist';
@@ -91,7 +91,7 @@ const action = fc.record({
 test('a merge keeps exactly the newest versions of both sides, and an earlier file changes nothing', async () => {
   profileWith();
   const actions = fc.array(action, { minLength: 12, maxLength: 30 });
-  const property = fc.asyncProperty(actions, async (list) => {
+  const property = fc.property(actions, async (list) => {
     const browsers = [new Browser(), new Browser(), new Browser()] as const;
     /** The files that each browser has saved or opened. */
     const seen: [Browser, string][] = [];

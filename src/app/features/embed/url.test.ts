@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   formatEmbedUrl,
@@ -119,7 +119,7 @@ test.each([
   expect(originOf(text)).toBe(is ? text : null);
 });
 
-test('what is written is read as it was chosen', () => {
+test('what is written is read as it was chosen', async () => {
   const choice: fc.Arbitrary<EmbedChoice> = fc.record({
     place: fc.record({
       modelId: fc.constantFrom('kafka', 'minikafka'),
@@ -147,7 +147,7 @@ test('what is written is read as it was chosen', () => {
     origin: fc.constantFrom(null, 'https://school.example', 'http://127.0.0.1:8080'),
     stores: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(choice, (wanted) => {
       const address = new URL(formatEmbedUrl(wanted), 'https://host.example/deep/path/');
       const read = parseEmbedUrl(address.search, address.hash);

@@ -19,8 +19,8 @@ describe('what is kept from frame to frame', () => {
     expect(keep('two', { x: 1 })).not.toBe(first);
   });
 
-  it('is never anything else than what is new', () => {
-    assert(
+  it('is never anything else than what is new', async () => {
+    await assert(
       property(jsonValue(), jsonValue(), (before, next) => {
         const keep = shareUnchanged();
         keep('it', structuredClone(before));

@@ -1,5 +1,5 @@
 /** Random values of a schema, with texts that are hard to spell. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { anyCommand } from '#models/command-schema';
 import { ALL_COMMANDS } from '#models/index';

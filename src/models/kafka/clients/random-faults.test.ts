@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Command } from '#core/command';
 import { recordsBetween } from '#core/log';
@@ -39,7 +39,7 @@ const settings = fc.constantFrom({}, { 'enable.idempotence': false }, { acks: 1 
 
 it.each([{}, { orderedConnections: true }])(
   'keeps a scoreboard that a recount of the leader’s log confirms, whatever fails, with %j',
-  (order) => {
+  async (order) => {
     const property = fc.property(settings, fc.array(fault, { minLength: 3 }), (own, faults) => {
       const config = { ...own, 'request.timeout.ms': 1_000, 'delivery.timeout.ms': 6_000 };
       const clients = {
@@ -82,6 +82,6 @@ it.each([{}, { orderedConnections: true }])(
         position: situation.view.partition.highWatermark,
       });
     });
-    fc.assert(property, { numRuns: 25, seed: 1 });
+    await fc.assert(property, { numRuns: 25, seed: 1 });
   },
 );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { consumerLines, type ConsumerResponse } from '#app/features/client-view/layout/consumer';
 import { describeLines, describeTopic } from '#app/features/client-view/layout/describe';
@@ -153,8 +153,8 @@ function open(shown: ClusterView, broker: number): boolean {
 }
 
 describe('what a consumer would be answered', () => {
-  it('is what the model answers, in any state, from any broker, with any epoch', () => {
-    fc.assert(
+  it('is what the model answers, in any state, from any broker, with any epoch', async () => {
+    await fc.assert(
       fc.property(
         anyWalk(25),
         fc.nat(6),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { defined } from '#core/testing/defined';
 import { messagesIn } from '../in-flight';
 import { configOf } from './options';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { KafkaBehaviour, KafkaConfig } from '../config-schema';
 import { KAFKA_4_4, settingsOf } from '../defaults';
 import { wait } from './commands';
@@ -26,7 +26,7 @@ const AFTERMATH = wait(60_000);
  * same for every target: those that check 4.4, through the clusters that a scenario can have. Throws, naming seed and
  * walk, where the model does.
  */
-export function search(
+export async function search(
   target: Target,
   {
     seed,
@@ -34,9 +34,20 @@ export function search(
     walksMax,
     hasTopics = false,
   }: { seed: number; skip: number; walksMax: number; hasTopics?: boolean },
-): Find | null {
+): Promise<Find | null> {
   const shown: Walk[] = [];
-  const { failed, numRuns, errorInstance } = fc.check(
+  let find: Find | null = null;
+  const onAllRunsComplete = ({ failed, numRuns, errorInstance }: fc.RunDetails<[Walk]>) => {
+    if (!failed) return;
+    const walks = skip + numRuns;
+    const [found] = shown;
+    if (found === undefined)
+      throw new Error(`${target.switched}: walk ${walks} of seed ${seed} throws`, {
+        cause: errorInstance,
+      });
+    find = { ...found, walks };
+  };
+  await fc.assert(
     fc.property(
       anyWalk(WALK_STEPS, hasTopics ? withTopics(anyPlainCluster) : anyPlainCluster),
       (one) => {
@@ -44,15 +55,17 @@ export function search(
         return shown.length === 0;
       },
     ),
-    { seed, path: String(skip), numRuns: walksMax, endOnFailure: true },
+    {
+      seed,
+      path: String(skip),
+      numRuns: walksMax,
+      endOnFailure: true,
+      // The default reporter would throw at the walk that is looked for.
+      noDefaultPlugins: true,
+      plugins: [() => ({ onAllRunsComplete })],
+    },
   );
-  if (!failed) return null;
-  const walks = skip + numRuns;
-  const [found] = shown;
-  if (found !== undefined) return { ...found, walks };
-  throw new Error(`${target.switched}: walk ${walks} of seed ${seed} throws`, {
-    cause: errorInstance,
-  });
+  return find;
 }
 
 /** Plays a walk with the target's switch as it was, until the invariant breaks or something else would excuse that. */

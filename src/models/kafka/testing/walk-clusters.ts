@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from '../config-schema';
 import type { BrokerId } from '#core/ids';
 import { KAFKA_4_4, kafkaDefaults, settingsOf } from '../defaults';

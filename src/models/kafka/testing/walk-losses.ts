@@ -1,5 +1,5 @@
 /** Walks in which records come to harm: with wiped disks, unclean elections, careless producers and every version. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import type { KafkaConfig } from '../config-schema';
@@ -57,11 +57,11 @@ const HARMFUL: Readonly<Record<string, Move>> = {
 };
 
 /** The same seed always gives the same run. */
-export function harmfulWalk(
+export async function harmfulWalk(
   seed: number,
   clusters = anyCluster,
-): { config: KafkaConfig; commands: readonly Command[] } {
+): Promise<{ config: KafkaConfig; commands: readonly Command[] }> {
   const walks = anyWalk(WISHES, careless(clusters), HARMFUL);
-  const { config, wishes } = defined(fc.sample(walks, { seed, numRuns: 1 })[0]);
+  const { config, wishes } = defined((await fc.sample(walks, { seed, numRuns: 1 }))[0]);
   return { config, commands: walk(config, wishes, () => false).commands };
 }

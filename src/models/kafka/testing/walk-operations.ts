@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command } from '#core/command';
 import type { BrokerId } from '#core/ids';
 import { THROTTLED_RECORD_BYTES } from '#core/throttle-view';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command } from '#core/command';
 import type { ZoneView } from '#core/zone-view';
 import type { ZoneCommandType } from '../commands/zones';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { placeReplicas } from './placer';
 
@@ -12,7 +12,7 @@ const anySize = fc
   .chain((brokers) => fc.tuple(fc.constant(brokers), fc.integer({ min: 1, max: brokers })));
 const SEEDED = { seed: 1, numRuns: 300 };
 
-test('MP-1: without racks, leaders are balanced, and so are replicas after whole rounds', () => {
+test('MP-1: without racks, leaders are balanced, and so are replicas after whole rounds', async () => {
   const property = fc.property(
     anySize,
     fc.integer({ min: 1, max: 12 }),
@@ -31,7 +31,7 @@ test('MP-1: without racks, leaders are balanced, and so are replicas after whole
       if (partitions % size === 0) expect(new Set(countsOf(lists.flat(), size)).size).toBe(1);
     },
   );
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
 test('MP-1: a topic starts at any broker, and moves one step along the ring', () => {
@@ -43,7 +43,7 @@ test('MP-1: a topic starts at any broker, and moves one step along the ring', ()
   );
 });
 
-test('MP-2: each partition covers as many racks as it can', () => {
+test('MP-2: each partition covers as many racks as it can', async () => {
   const anyRacks = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 3, maxLength: 6 });
   const property = fc.property(
     anyRacks,
@@ -59,7 +59,7 @@ test('MP-2: each partition covers as many racks as it can', () => {
       }
     },
   );
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
 test('MP-2: two brokers that share a rack hold half of the partitions each', () => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { csvParse } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cli } from '#cli/testing/terminal';
 import { codeOf } from '../homework/homework-format';
@@ -254,7 +254,7 @@ test('every student is either graded or reported with a line of their own', asyn
     { head: '', item: (_: string, body: string) => `${body}\n\n` },
   ];
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...layouts),
       fc.array(fc.constantFrom(...READABLE, ...UNREADABLE), { maxLength: 8 }),
       fc.constantFrom('\n', '\r\n'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FIT, fitOf, spellingsOf } from './names';
 
@@ -71,7 +71,7 @@ const typed = (name: string[]) =>
       changes.reduce((text, change) => change(text), order.join(gap)),
     );
 
-test('word order, initials, accents, spacing and punctuation make no name wrong', () => {
+test('word order, initials, accents, spacing and punctuation make no name wrong', async () => {
   const pairs = fc.tuple(words, fc.boolean()).chain(([[first = '', ...rest], isShort]) => {
     const initials = `${first.charAt(0)}.`;
     return fc.tuple(
@@ -80,7 +80,7 @@ test('word order, initials, accents, spacing and punctuation make no name wrong'
       fc.constant(isShort),
     );
   });
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, ([one, other, isShort]) => {
       // "O." leaves a word of "O Neil" over.
       expect(fit(one, other)).toBeGreaterThanOrEqual(isShort ? FIT.partial : FIT.reordered);
@@ -89,11 +89,11 @@ test('word order, initials, accents, spacing and punctuation make no name wrong'
   );
 });
 
-test('siblings never fit each other, however they type their names', () => {
+test('siblings never fit each other, however they type their names', async () => {
   const pairs = words.chain(([one = '', other = '', ...family]) =>
     fc.tuple(typed([one, ...family]), typed([other, ...family])),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, ([one, other]) => fit(one, other) === FIT.none),
     { numRuns: 1_000 },
   );

@@ -1,5 +1,5 @@
 // BATCHES_RUNS sets the number of random layouts, and BATCHES_SEED chooses others.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wholeOption } from '#models/kafka/testing/whole-option';
 import { placeReplicas } from '#models/kafka/topics/placer';
@@ -62,7 +62,7 @@ test.each([
   expect(fewBatches([1, 2, 3], pairs([1, 2]), preferred)).toEqual(isUsed ? preferred : own);
 });
 
-test('a few brokers get the fewest batches possible', () => {
+test('a few brokers get the fewest batches possible', async () => {
   const brokers = [0, 1, 2, 3, 4, 5];
   const group = fc.record({
     members: fc.subarray(brokers, { minLength: 2, maxLength: 4 }),
@@ -72,7 +72,7 @@ test('a few brokers get the fewest batches possible', () => {
     Array.from({ length: count ** (brokers.length - 1) }).some((_, digits) =>
       respects(groups, (id) => Math.floor(digits / count ** id) % count),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(group, { maxLength: 10 }), (groups) => {
       expect(isPossible(groups, countFor(brokers, groups) - 1)).toBe(false);
     }),
@@ -80,7 +80,7 @@ test('a few brokers get the fewest batches possible', () => {
   );
 });
 
-test('rack-aware placement over three zones needs at most three batches @full', () => {
+test('rack-aware placement over three zones needs at most three batches @full', async () => {
   const layout = fc.record({
     sizes: fc.array(fc.integer({ min: 2, max: 40 }), { minLength: 3, maxLength: 3 }),
     replication: fc.constantFrom([2, 1], [2, 1], [3, 2], [3, 2], [3, 1], [4, 2], [5, 3], [6, 4]),
@@ -89,7 +89,7 @@ test('rack-aware placement over three zones needs at most three batches @full', 
     placement: fc.constantFrom('striped', 'adminUtils'),
     seed: fc.nat(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(layout, ({ sizes, replication, partitionsPerBroker, ...rest }) => {
       const [replicationFactor, minIsr] = replication;
       const length = sizes.reduce((sum, size) => sum + size);

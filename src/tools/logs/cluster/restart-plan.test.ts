@@ -1,7 +1,7 @@
 // PLAN_RUNS sets the number of random clusters, and PLAN_SEED chooses others.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wholeOption } from '#models/kafka/testing/whole-option';
 import { partitionName } from '../explain/partition';
@@ -141,9 +141,9 @@ test('finds the zones of a rack-aware cluster without being given them', () => {
   expect(new Set(restartPlan(cluster, new Map()).batches)).toEqual(new Set(zones));
 });
 
-test('every broker is in the plan once, and a batch harms only unprotected partitions in any output', () => {
+test('every broker is in the plan once, and a batch harms only unprotected partitions in any output', async () => {
   let sharedBatches = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anyOutputs, (texts) => {
       const cluster = clusterOf(...texts);
       const { batches, blocked, unprotected } = restartPlan(cluster, new Map());
@@ -222,13 +222,13 @@ test('a plan from an output that shows no reassignment says that it assumes none
   );
 });
 
-test('whenever any reassignment ends, each batch leaves the minimum in sync, or the plan warns', () => {
+test('whenever any reassignment ends, each batch leaves the minimum in sync, or the plan warns', async () => {
   const ids = [1, 2, 3, 4, 5, 6];
   const some = fc.subarray(ids, { minLength: 1 });
   const without = (all: number[], others: readonly number[]) =>
     all.filter((id) => !others.includes(id));
   const seen = { checked: 0, warned: 0, onlyRemoving: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(
       some,
       some,

@@ -1,5 +1,5 @@
 // What the model cannot show: evidence that is incomplete. reproduce/what-if.property.test.ts compares with the model.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { wholeOption } from '#models/kafka/testing/whole-option';
@@ -89,9 +89,9 @@ test('names the partitions in trouble that need a stopped broker', () => {
   expect(whatIf(cluster, [3]).needing.map(partitionName)).toEqual(['t-0', 't-1']);
 });
 
-test('a broker that the restart advice approves is safe to stop, in every output', () => {
+test('a broker that the restart advice approves is safe to stop, in every output', async () => {
   let approved = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anyOutputs, (texts) => {
       const cluster = clusterOf(...texts);
       const all = [cluster, ...texts.map((text) => clusterOf(text))];
@@ -105,11 +105,11 @@ test('a broker that the restart advice approves is safe to stop, in every output
   expect(approved).toBeGreaterThan(numRuns / 2);
 });
 
-test('the advice, the what-if and the plan agree on every broker', () => {
+test('the advice, the what-if and the plan agree on every broker', async () => {
   const seen = new Set<string>();
   const WARNING = 'the restart plan warns';
   const extra = fc.constantFrom('', '', '', STATIC_MINIMUM, WITH_ELR, INCOMPLETE, FENCED);
-  fc.assert(
+  await fc.assert(
     fc.property(anyOutputs, extra, (texts, more) => {
       const cluster = clusterOf(...texts, ...(more === '' ? [] : [more]));
       const advice = defined(adviceOn(cluster));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readEvidence } from '../read-evidence';
 import { shortStates } from '../testing/short-states';
@@ -25,8 +25,8 @@ const KEYS =
     ' ',
   );
 
-test('the order of the keys does not matter', () => {
-  fc.assert(
+test('the order of the keys does not matter', async () => {
+  await fc.assert(
     fc.property(
       fc.shuffledSubarray(KEYS, { minLength: KEYS.length }),
       fc.constantFrom(0, 2),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { openTrackOf } from '#engine/track-handle';
@@ -173,8 +173,8 @@ it('the run has writes, so that another setting has another outcome', () => {
   expect(acknowledged(1)).toBeGreaterThan(acknowledged(2));
 });
 
-it('any sequence of shrinks, rejoins, failovers and outages gives a valid run file that passes through it', () => {
-  fc.assert(
+it('any sequence of shrinks, rejoins, failovers and outages gives a valid run file that passes through it', async () => {
+  await fc.assert(
     fc.property(fc.noBias(anyGoal), (wanted) => {
       const run = reproduced(wanted);
       const { config, commands } = run;

@@ -1,5 +1,5 @@
 // WHAT_IF_RUNS sets the number of random clusters, and WHAT_IF_SEED chooses others.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { kafkaDefaults } from '#models/kafka/defaults';
@@ -149,16 +149,16 @@ function countsIn(partitions: readonly ModelPartition[], stopped: Brokers) {
 }
 
 /** Runs a property, which notes the cases that it meets. Each of the `expected` cases must occur. */
-function check(
+async function check(
   numRuns: number,
   expected: readonly string[],
   property: (given: Scenario, note: (cases: Record<string, boolean>) => void) => void,
-): void {
+): Promise<void> {
   const seen = new Set<string>();
   const note = (cases: Record<string, boolean>): void => {
     for (const [name, occurs] of Object.entries(cases)) if (occurs) seen.add(name);
   };
-  fc.assert(
+  await fc.assert(
     fc.property(scenario, (given) => {
       property(given, note);
     }),
@@ -172,13 +172,13 @@ function check(
   expect(expected.filter((name) => !seen.has(name))).toEqual([]);
 }
 
-test('the what-if agrees with the model', () => {
+test('the what-if agrees with the model', async () => {
   const cases = [
     ...EFFECTS,
     ...['safe', 'offlineBefore', 'belowBefore', 'oneReplica', 'minimumAboveReplicas'],
     ...['lastMemberListed', 'elrElection', 'elrMemberDown', 'elrMemberStopped', 'elrMemberIdle'],
   ];
-  check(RUNS, cases, (given, note) => {
+  await check(RUNS, cases, (given, note) => {
     const trial = bringAbout(given);
     const before = partitionsIn(trial.state);
     const result = whatIf(clusterOf(described(trial, given.hasElr)), given.stopped);
@@ -231,9 +231,9 @@ test('the what-if agrees with the model', () => {
   });
 });
 
-test('a sample gives each of its partitions the outcome that the what-if predicts', () => {
+test('a sample gives each of its partitions the outcome that the what-if predicts', async () => {
   const cases = [...EFFECTS, 'unaffected', 'reassign', 'setLink', 'alreadyDown', 'elrElection'];
-  check(Math.ceil(RUNS / 3), cases, (given, note) => {
+  await check(Math.ceil(RUNS / 3), cases, (given, note) => {
     const cluster = clusterOf(described(bringAbout(given), given.hasElr));
     const sample = sampleRun(cluster, given.stopped, new Map());
     if (sample === null) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Cluster } from '../cluster/cluster';
 import { surveyOf } from '../cluster/survey';
 import type { Evidence } from '../evidence';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KeywordFinder } from './keywords';
 
@@ -11,7 +11,7 @@ const WORDS = [
   '正在缩小同步副本集合',
 ];
 
-test('it finds the keyword that begins first, among parts of keywords and any other characters', () => {
+test('it finds the keyword that begins first, among parts of keywords and any other characters', async () => {
   const finder = new KeywordFinder(WORDS.map((word) => [word, word]));
   const word = fc.constantFrom(...WORDS);
   const piece = fc.oneof(
@@ -19,7 +19,7 @@ test('it finds the keyword that begins first, among parts of keywords and any ot
     fc.tuple(word, fc.nat(9)).map(([each, length]) => each.slice(0, length)),
     fc.string({ unit: 'grapheme', maxLength: 6 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), fc.nat(20), (pieces, from) => {
       const text = pieces.join('');
       const starts = WORDS.map((each) => text.indexOf(each, from)).filter((at) => at >= 0);

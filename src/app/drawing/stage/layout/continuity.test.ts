@@ -1,5 +1,5 @@
 // Plays runs through the layout. Nothing may jump between neighbouring positions, and no whole frame may have covered text.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { INTERNALS } from '#core/internals';
@@ -73,7 +73,7 @@ function faultsIn(frames: readonly FrameData[], turn: number): readonly string[]
   });
 }
 
-describe('nothing jumps, and nothing covers text on a whole frame', () => {
+describe('nothing jumps, and nothing covers text on a whole frame', async () => {
   const cases = scenarios.map(({ id }, turn) => ({ id, turn }));
 
   test.each(sampled(cases, 11, 6))('in $id', async ({ id, turn }) => {
@@ -91,7 +91,7 @@ describe('nothing jumps, and nothing covers text on a whole frame', () => {
     },
   );
 
-  const walks = fc.sample(fc.oneof(anyWalk(12), anyZoneWalk(12)), {
+  const walks = await fc.sample(fc.oneof(anyWalk(12), anyZoneWalk(12)), {
     seed: 89,
     numRuns: sampleSize(32),
   });
@@ -101,7 +101,7 @@ describe('nothing jumps, and nothing covers text on a whole frame', () => {
     ).toEqual([]);
   });
 
-  const runs = fc.sample(anyRun(25), { seed: 89, numRuns: sampleSize(24) });
+  const runs = await fc.sample(anyRun(25), { seed: 89, numRuns: sampleSize(24) });
   test.each([...runs.entries()])(
     'in generated MiniKafka run %i',
     async (turn, { config, commands }) => {

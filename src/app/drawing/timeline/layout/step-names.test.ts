@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { labelWidth } from './layout';
 import { frameScale } from './scale';
@@ -22,9 +22,9 @@ test('steps of the same ms each get a dot and a name', () => {
   expect(namesAbove(markers, scale).map(({ name }) => name)).toEqual(NAMES);
 });
 
-test('names are whole, apart and inside the timeline, and the current step always has its own', () => {
+test('names are whole, apart and inside the timeline, and the current step always has its own', async () => {
   const shares = fc.array(fc.nat(100), { minLength: 1, maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(shares, fc.integer({ min: 220, max: 1_300 }), (percents, width) => {
       const scale = frameScale({ left: 80, width, frames: 100 });
       const xs = percents.map((percent) => 80 + (width * percent) / 100).sort((a, b) => a - b);

@@ -1,5 +1,5 @@
 // Show me meets its goal from random states, with commands that the stage's controls give.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import { CONTROL_KINDS } from '#core/control';
@@ -57,7 +57,7 @@ test.each([newSandbox(), newSandbox('minikafka'), newClusterSandbox()])(
   },
 );
 
-describe('after random clicks', () => {
+describe('after random clicks', async () => {
   const broker = fc.constantFrom(1, 2, 3);
   const node = fc.constantFrom(1, 2, 3, 'controller' as const);
   const click = fc.oneof(
@@ -78,9 +78,9 @@ describe('after random clicks', () => {
     minLength: 1,
     maxLength: 4,
   });
-  const runs = fc
-    .sample(clicks, { seed: 113, numRuns: IS_FULL ? 150 : 6 })
-    .map((run) => run.flatMap(([command, ms]): Command[] => [{ ...command }, wait(ms)]));
+  const runs = (await fc.sample(clicks, { seed: 113, numRuns: IS_FULL ? 150 : 6 })).map((run) =>
+    run.flatMap(([command, ms]): Command[] => [{ ...command }, wait(ms)]),
+  );
 
   test.each(runs.map((commands, index) => ({ commands, index })))(
     'every open goal can be shown in run $index',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pageAround } from './pages';
 
@@ -18,8 +18,8 @@ test('the last page ends with the run', () => {
   expect(pageAround(99, { count: 12, frames: 100 })).toEqual({ from: 88, to: 100 });
 });
 
-test('a page holds its frame, has its size and is the same for the same frame', () => {
-  fc.assert(
+test('a page holds its frame, has its size and is the same for the same frame', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 400 }),
       fc.integer({ min: 1, max: 100_000 }),

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { IS_FULL } from '#testing/sweep';
 import { grep } from './grep';
@@ -25,8 +25,8 @@ const piece = fc.oneof(
 );
 const hasGnuGrep = String(spawnSync('grep', ['--version']).stdout).includes('(GNU grep)');
 
-test.runIf(hasGnuGrep)('prints what GNU grep prints', () => {
-  fc.assert(
+test.runIf(hasGnuGrep)('prints what GNU grep prints', async () => {
+  await fc.assert(
     fc.property(
       fc.array(piece, { minLength: 1, maxLength: 3 }),
       fc.subarray(['-E', '-F'], { maxLength: 1 }),

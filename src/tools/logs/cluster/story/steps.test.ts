@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { adviceOn, openQuestions } from '../../explain/restart';
 import { readEvidence } from '../../read-evidence';
@@ -86,13 +86,13 @@ describe('a step that can lose data', () => {
     filtered: (output: string) => [output.replace(/^Topic.*\n/gm, '')],
   };
 
-  test('is offered exactly where the output is current and no clean election is at stake', () => {
+  test('is offered exactly where the output is current and no clean election is at stake', async () => {
     const topics = fc.array(fc.array(row, { minLength: 1, maxLength: 3 }), {
       minLength: 1,
       maxLength: 2,
     });
     const inputs = fc.constantFrom('current', ...(Object.keys(INPUTS) as (keyof typeof INPUTS)[]));
-    fc.assert(
+    await fc.assert(
       fc.property(topics, inputs, (all, input) => {
         const output = all.map((rows, index) => topicText(`t${index}`, 2, rows)).join('');
         const { commands, headline, findings } = advice(...INPUTS[input](output));
@@ -157,7 +157,7 @@ test('no broker is named first that is out of sync for another offline partition
   expect(warned?.flatMap(({ brokers }) => brokers)).toEqual([1, 2]);
 });
 
-test('the story, the plan and each broker’s advice warn of exactly the starts that can lose records', () => {
+test('the story, the plan and each broker’s advice warn of exactly the starts that can lose records', async () => {
   const offline = fc.record({
     holders: fc.shuffledSubarray([1, 2, 3], { minLength: 2 }),
     firstIsIn: fc.constantFrom('Isr', 'Elr', 'LastKnownElr'),
@@ -168,7 +168,7 @@ test('the story, the plan and each broker’s advice warn of exactly the starts 
     minIsr: fc.integer({ min: 1, max: 3 }),
   });
   const warns = (text: string) => text.includes('acknowledged records can be lost');
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ rows, up, minIsr }) => {
       const topics = rows.map(({ holders, firstIsIn }, at) =>
         topicText(`t${at}`, minIsr, [{ replicas: holders, isr: [], elr: [] }]).replace(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { defined } from '#core/testing/defined';
 import type { Goal, Target } from '../goal';
 

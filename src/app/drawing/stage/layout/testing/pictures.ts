@@ -1,5 +1,5 @@
 import { range } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
 import type { BrokerId } from '#core/ids';
@@ -169,7 +169,9 @@ export async function sandboxFrames(count: number, seed: number): Promise<readon
       consumers: [{ client: 'consumer', polling: true }],
     },
   };
-  const { wishes } = defined(fc.sample(anyWalk(14, fc.constant(config)), { seed, numRuns: 1 })[0]);
+  const { wishes } = defined(
+    (await fc.sample(anyWalk(14, fc.constant(config)), { seed, numRuns: 1 }))[0],
+  );
   const track = await openTrack('kafka', config);
   for (const command of walk(config, wishes).commands) track.perform(command);
   const frames = track.frames({ from: 0, to: Math.min(track.frameCount, 1_500) });
