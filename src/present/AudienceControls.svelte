@@ -72,13 +72,7 @@
   ]);
 </script>
 
-<div
-  class="controls"
-  class:awake
-  class:column={isColumn}
-  role="toolbar"
-  aria-label={t().presenting}
->
+<div class={['controls', { awake, column: isColumn }]} role="toolbar" aria-label={t().presenting}>
   {#each BUTTONS as { name, title, path, action } (name)}
     <button
       type="button"

@@ -151,12 +151,14 @@
 />
 
 <main
-  class:asleep={!awake}
-  class:small={small.current}
-  class:sideways={isSideways}
-  class:try={isTryIt}
-  class:split={isSplit}
-  class:slide={showsOnlySlide}
+  class={{
+    asleep: !awake,
+    small: small.current,
+    sideways: isSideways,
+    try: isTryIt,
+    split: isSplit,
+    slide: showsOnlySlide,
+  }}
   style:--stage-height={`${(isTryIt ? TRY_STAGE_SHARE : STAGE_SHARE) * 100}%`}
   style:--slow-motion={player.pace === 'normal' ? undefined : 'hidden'}
   data-theme={theme.current === 'system' ? 'light' : theme.current}

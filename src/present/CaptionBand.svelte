@@ -15,7 +15,7 @@
 
 <section>
   {@render children()}
-  <div class:timed={moment !== null}>
+  <div class={{ timed: moment !== null }}>
     {#if moment !== null}<Clock {moment} />{/if}
     {@render steps()}
   </div>

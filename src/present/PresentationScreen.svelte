@@ -18,12 +18,7 @@
   const scale = $derived(presentationScale({ ...size, phone }));
 </script>
 
-<div
-  class="screen"
-  class:phone
-  class:split={isSplit}
-  {@attach observeSize((next) => (size = next))}
->
+<div class={['screen', { phone, split: isSplit }]} {@attach observeSize((next) => (size = next))}>
   <PresentationStage {...stage} {phone} {isSplit} {scale} />
   {#if tryIt !== null}
     <div class="try">

@@ -111,7 +111,7 @@
 {/snippet}
 
 <!-- The handler only keeps a click from moving the focus, so no key needs to do the same. -->
-<!-- svelte-ignore a11y_no_static_element_interactions -->
+<!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events -->
 <div
   class="stage"
   data-testid="stage"
@@ -139,7 +139,7 @@
     if (event.detail > 0 && event.timeStamp - pressedAt > HELD_MS) event.stopPropagation();
   }}
 >
-  <div class="part" class:scrolls={phone && presentation.zoom === null}>
+  <div class={['part', { scrolls: phone && presentation.zoom === null }]}>
     {#if moment !== null}
       <div
         class="picture"

@@ -97,7 +97,7 @@
 />
 
 <main
-  class:small={small.current}
+  class={{ small: small.current }}
   data-theme={theme.current === 'system' ? 'dark' : theme.current}
   data-testid="presenter"
 >

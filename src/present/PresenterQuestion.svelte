@@ -21,7 +21,7 @@
     <p><strong>{question.ask}</strong></p>
     <ol class="stack">
       {#each question.choices as choice, index (index)}
-        <li class="card option" class:right={index === question.right}>
+        <li class={['card option', { right: index === question.right }]}>
           <b>{letterOf(index)}</b>
           <span>{choice.label}</span>
           {#if index === question.right}<i>{t().correctMark}</i>{/if}
@@ -33,7 +33,7 @@
     {/if}
     <!-- Among the choices, the feedback would push the right one out of view. -->
     {#each question.choices as choice, index (index)}
-      {@const { feedback } = choice}
+      {const { feedback } = $derived(choice)}
       {#if index !== question.right && feedback !== null}
         <p class="fine"><b>✗ {choice.label}</b> {feedback}</p>
       {/if}

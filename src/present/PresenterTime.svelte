@@ -28,7 +28,7 @@
 </script>
 
 <div class="option">
-  <b data-testid="elapsed" class:late>{clockText(passed)}</b>
+  <b data-testid="elapsed" class={{ late }}>{clockText(passed)}</b>
   <div>
     <label>
       {t().targetTimeLabel}

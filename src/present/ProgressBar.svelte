@@ -41,20 +41,16 @@
 </script>
 
 <ol
-  class="bare"
+  class={['bare', { more: part.to < steps.length, before: part.from > 0 }]}
   aria-label={t().stepsName}
-  class:more={part.to < steps.length}
-  class:before={part.from > 0}
 >
   {#each shown as { key, index, number, name, isAsked, begins, isHidden = false } (key)}
-    <li class:passed={index <= at && index > 0} class:begins={begins !== null && index > 0}>
+    <li class={{ passed: index <= at && index > 0, begins: begins !== null && index > 0 }}>
       {#if isAsked}
-        {@const on = askedFor === index}
+        {const on = $derived(askedFor === index)}
         <button
           type="button"
-          class="question"
-          class:passed={index <= at || on}
-          class:on
+          class={['question', { passed: index <= at || on, on }]}
           aria-label={t().questionBeforeStep(number)}
           aria-current={on ? 'step' : undefined}
           onclick={() => {
@@ -66,8 +62,7 @@
       {/if}
       <button
         type="button"
-        class="step"
-        class:passed={isPassed(index)}
+        class={['step', { passed: isPassed(index) }]}
         aria-current={index === at && askedFor === null ? 'step' : undefined}
         aria-label={isHidden && !isAsked ? name : undefined}
         title={begins ?? undefined}

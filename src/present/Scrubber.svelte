@@ -12,7 +12,7 @@
   const { movement } = $derived(presentation);
 </script>
 
-<div class:empty={movement.isEmpty}>
+<div class={{ empty: movement.isEmpty }}>
   <button
     type="button"
     aria-label={t().replay}

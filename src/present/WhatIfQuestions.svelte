@@ -46,8 +46,9 @@
 
 <div class="inline" role="group" aria-label={t().whatIfTarget}>
   {#each targets as one (one)}
-    {@const name =
-      one === 'settings' ? whatIfDialog().settingsButton : capitalized(targetNamed(one))}
+    {const name = $derived(
+      one === 'settings' ? whatIfDialog().settingsButton : capitalized(targetNamed(one)),
+    )}
     <button
       class="large"
       type="button"
@@ -72,7 +73,7 @@
   {/each}
 </div>
 {#if settings.length > 0}
-  <label class="field" class:unused={target === 'settings'}>
+  <label class={['field', { unused: target === 'settings' }]}>
     {whatIfDialog().withSettingLabel}
     <select bind:value={setting}>
       <option value="">{whatIfDialog().noSettingOption}</option>

@@ -77,8 +77,7 @@
   <VideoCard slide={words.slide} {width} {height} />
 {:else}
   <div
-    class="picture"
-    class:vertical={room.phone}
+    class={['picture', { vertical: room.phone }]}
     style:--u={`${room.unit}px`}
     style:width={`${width}px`}
     style:height={`${height}px`}
@@ -124,12 +123,13 @@
       {/if}
     </div>
     {#if shows !== 'stage'}<div
-        class="lower"
-        class:asking={question !== null}
+        class={['lower', { asking: question !== null }]}
         style:--u={room.phone && question !== null ? `${room.unit * 0.8}px` : null}
       >
         {#if words.kind === 'thumbnail'}
-          <p class="thumbnail" class:long={(scenario?.title.length ?? 0) > 50}>{scenario?.title}</p>
+          <p class={['thumbnail', { long: (scenario?.title.length ?? 0) > 50 }]}>
+            {scenario?.title}
+          </p>
         {:else if words.kind === 'card'}
           <div class="problem">
             <h1>{words.slide.heading}</h1>
@@ -138,7 +138,7 @@
         {:else if question !== null}
           <AudienceQuestion {question} />
           {#if words.kind === 'question' && words.left !== null}
-            <p class="left" aria-label={t().secondsLeft(words.left)}>{words.left}</p>
+            <p class="left" role="timer" aria-label={t().secondsLeft(words.left)}>{words.left}</p>
           {/if}
         {:else}
           <CaptionBand {moment}>

@@ -27,8 +27,7 @@
 
 <dialog
   {@attach modal}
-  class="popup"
-  class:wide={isWide}
+  class={['popup', { wide: isWide }]}
   aria-labelledby="dialog-title"
   oncancel={(event) => {
     event.preventDefault();

@@ -80,8 +80,8 @@
 
 {#snippet undoRow(at: number)}
   {#if lastRemoved !== undefined && undoRowAt === at}
-    {@const { item } = lastRemoved}
-    {@const name = itemName(catalogue, item)}
+    {const { item } = $derived(lastRemoved)}
+    {const name = $derived(itemName(catalogue, item))}
     <li class="card muted">
       {isSlide(item) ? t().slideRemoved(name) : t().itemRemoved(name)}
       <button
@@ -102,11 +102,11 @@
   />{/if}
 <ol class="stack" bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
-    {@const problem = itemProblem(catalogue, item) ?? decisionProblem(items, at)}
-    {@const label = itemName(catalogue, item)}
-    {@const name = t().item(at + 1, label)}
+    {const problem = $derived(itemProblem(catalogue, item) ?? decisionProblem(items, at))}
+    {const label = $derived(itemName(catalogue, item))}
+    {const name = $derived(t().item(at + 1, label))}
     {@render undoRow(at)}
-    <li class="entry card" class:slide={isSlide(item)}>
+    <li class={['entry card', { slide: isSlide(item) }]}>
       <span class="fine">{at + 1}</span>
       <span class="what inline">
         <b>{label}</b>

@@ -24,7 +24,7 @@
         <span class="fine">{lengthText(catalogue, playlist)}</span>
         <button
           type="button"
-          class:primary={at === 0}
+          class={{ primary: at === 0 }}
           aria-label={t().presentTalk(minutes)}
           disabled={playlistProblem(catalogue, playlist) !== null}
           onclick={() => {

@@ -28,7 +28,7 @@
       {plainText(block.text)}
     </svelte:element>
   {:else if block.kind === 'paragraph' || block.kind === 'aside'}
-    <p class:aside={block.kind === 'aside'}><InlineText text={block.text} /></p>
+    <p class={{ aside: block.kind === 'aside' }}><InlineText text={block.text} /></p>
   {:else if block.kind === 'list'}
     <svelte:element this={block.ordered ? 'ol' : 'ul'}>
       {#each block.items as text (text)}<li><InlineText {text} /></li>{/each}

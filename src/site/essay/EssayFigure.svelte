@@ -17,7 +17,7 @@
 
 <figure
   id={typeof words === 'string' ? undefined : `figure-${words.name}`}
-  class:broad={typeof words === 'string'}
+  class={{ broad: typeof words === 'string' }}
   data-essay={typeof words === 'string' ? words : JSON.stringify(words)}
 >
   <div data-live>{@render children()}</div>

@@ -35,16 +35,16 @@
 <figure id="lost-order">
   {#each panels as { frame, time, verdict, lost } (time)}
     {#if frame !== undefined}
-      {@const alone = withOnlyLeader(frame)}
-      {@const [server] = alone.view.brokers}
-      {@const stored = server?.log.records.map(({ value }) => value) ?? []}
-      <div class:lost={lost.length > 0}>
+      {const alone = $derived(withOnlyLeader(frame))}
+      {const [server] = $derived(alone.view.brokers)}
+      {const stored = $derived(server?.log.records.map(({ value }) => value) ?? [])}
+      <div class={{ lost: lost.length > 0 }}>
         <p><span class="muted">{time}</span> <b>{verdict}</b></p>
         <div role="img" aria-label={t().serverHas(quotedList(stored))}>
           <div aria-hidden="true">
             <PlainStage frame={alone} width={362} height={120}>
               {#snippet marks({ layout, columns }: PlainScene)}
-                {@const lane = laneOf(layout, server?.brokerId)}
+                {const lane = $derived(laneOf(layout, server?.brokerId))}
                 {#each lost as order, at (order)}
                   {#if lane !== undefined}
                     <LostOrder {order} box={cellBox(columns, lane, stored.length + at)} />

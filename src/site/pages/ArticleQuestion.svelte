@@ -26,7 +26,7 @@
   <details>
     <summary>{site().showAnswer}</summary>
     {#if corrects !== null}
-      {@const misconception = misconceptionOf(corrects)}
+      {const misconception = $derived(misconceptionOf(corrects))}
       <p><b>{t().misconceptionLead}</b> “{misconception.belief}”</p>
       <p><b>{t().correctionLead}</b> {misconception.right}</p>
     {/if}

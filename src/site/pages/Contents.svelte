@@ -57,7 +57,7 @@
   </ul>
 
   {#each GROUPS as group (group)}
-    {@const members = entries.filter((entry) => entry.group === group)}
+    {const members = $derived(entries.filter((entry) => entry.group === group))}
     {#if members.length > 0}
       <h2>{learn()[`${group}Heading`]}</h2>
       <p>{learn()[`${group}Description`]}</p>

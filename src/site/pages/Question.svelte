@@ -34,8 +34,8 @@
   <h1><BreakableName text={question.ask} /></h1>
   <p class="takeaway">{question.exact}</p>
   {#each question.sections ?? [] as section (section.title)}
-    {@const { title, text, shown, source } = section}
-    {@const messages = tools.flatMap(({ messageLinks }) => messageLinks?.(section) ?? [])}
+    {const { title, text, shown, source } = $derived(section)}
+    {const messages = $derived(tools.flatMap(({ messageLinks }) => messageLinks?.(section) ?? []))}
     <h2>{title}</h2>
     <p>{text}</p>
     {#if messages.length + shown.length > 0}

@@ -73,7 +73,7 @@
     <legend>{t().format}</legend>
     <div>
       {#each FORMATS as [format, title, note] (format)}
-        <label class="option" class:muted={support[format] !== null}>
+        <label class={['option', { muted: support[format] !== null }]}>
           <input
             type="radio"
             name="format"
@@ -179,7 +179,7 @@
     {#if script.isSweep}{t().sweepNote}{/if}
     {#if choices.format !== 'gif'}{t().captionFilesNote}{/if}
   </p>
-  <p class="sum" class:error={problem !== null} aria-live="polite" data-testid="export-plan">
+  <p class={['sum', { error: problem !== null }]} aria-live="polite" data-testid="export-plan">
     {#if problem === null}
       {t().estimate(lengthText(plan.ms), bytesText(plan.bytes))}
     {:else}

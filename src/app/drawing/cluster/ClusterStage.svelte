@@ -181,7 +181,7 @@
   {/each}
   <g pointer-events="none">
     {#each scene.columns as { crown }, index (index)}
-      {@const box = sliding.crowns[index]}
+      {const box = $derived(sliding.crowns[index])}
       {#if box}
         <Crown {box} way={handovers[index] ?? []} isHollow={crown?.isHollow ?? true} />
       {/if}

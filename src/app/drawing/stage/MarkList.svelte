@@ -156,7 +156,7 @@
               stroke-width="4"
             />
           {:else if name === 'fetch' || name === 'watermarkResponse'}
-            {@const fetch = fetchMark(name !== 'fetch')}
+            {const fetch = $derived(fetchMark(name !== 'fetch'))}
             <FetchLine {fetch} /><Fetch {fetch} />
           {:else if name === 'progress' || name === 'slowest' || name === 'outside'}
             <FollowerProgress
@@ -253,7 +253,7 @@
           {:else if name === 'aside'}
             <Request {request} />
           {:else}
-            {@const link = {
+            {const link = $derived({
               ...common,
               from: 1,
               to: 2,
@@ -265,7 +265,7 @@
               ],
               state: LINKS[name],
               ...(name === 'oneWay' && { direction: 0 }),
-            }}
+            })}
             <Wire
               wire={{ ...link, state: link.state === 'heartbeat' ? 'open' : link.state }}
             />{#if name !== 'wire'}<Link {link} wires={[]} />{/if}

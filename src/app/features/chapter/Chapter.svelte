@@ -66,7 +66,7 @@
             dialogs.open({ kind: 'exercise', exerciseId: id });
           }}
         >
-          <span class:solved={solvedBy !== null}>
+          <span class={{ solved: solvedBy !== null }}>
             {solvedBy === null ? t().exerciseOpen(number) : t().exerciseSolved(number)}
           </span>
           <b>{title}</b>

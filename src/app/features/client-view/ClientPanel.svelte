@@ -51,23 +51,25 @@
     <section class="stack" aria-labelledby="client-describe">
       <h2 id="client-describe">{t().kafkaTopicsDescribe}</h2>
       {#if described.kind === 'answered'}
-        {@const settings = {
+        {const settings = $derived({
           uncleanLeaderElection: view.controller?.uncleanLeaderElection ?? false,
-        }}
-        {@const partition = partitionOfTopic(frame.partition, run.partitions)}
-        {@const parts = describeLines(described.description, settings, partition)
-          .join('\n')
-          .split(/([\t\n]+)/)}
+        })}
+        {const partition = $derived(partitionOfTopic(frame.partition, run.partitions))}
+        {const parts = $derived(
+          describeLines(described.description, settings, partition)
+            .join('\n')
+            .split(/([\t\n]+)/),
+        )}
         <!-- Unwrapped it scrolls sideways, also by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
         <pre
-          class:wraps
+          class={{ wraps }}
           tabindex="0"
           role="group"
           aria-labelledby="client-describe"
           onkeydown={keepArrows}
           data-testid="describe">{#each parts as part, place (place)}<span
-              class:pair={place % 2 === 0}>{part}</span
+              class={{ pair: place % 2 === 0 }}>{part}</span
             >{/each}</pre>
         <label class="option"><input type="checkbox" bind:checked={wraps} />{t().wrapLines}</label>
         <p class="fine">

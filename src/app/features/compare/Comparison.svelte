@@ -114,7 +114,7 @@
 {:else if presenting}
   <ComparisonPresentation {comparison} {info} {moment} onexit={() => void setPresenting(false)} />
 {:else}
-  {@const lang = info.kip === null ? undefined : foreign('en')}
+  {const lang = $derived(info.kip === null ? undefined : foreign('en'))}
   <div class="screen" bind:this={screen}>
     <header class="inline">
       <div class="title inline">

@@ -59,8 +59,7 @@
 
 <div class="controls">
   <p
-    class="caption"
-    class:differs={caption.difference !== null}
+    class={['caption', { differs: caption.difference !== null }]}
     data-testid="difference"
     aria-live={isPlaying || player.moving ? 'off' : 'polite'}
   >
@@ -112,7 +111,7 @@
     </button>
     {@render frameButton(-1, timeline().previousFrameButton)}
     {@render frameButton(1, timeline().nextFrameButton)}
-    <span class="time" class:step={moment.elapsedMs === null} data-testid="clock">{time}</span>
+    <span class={['time', { step: moment.elapsedMs === null }]} data-testid="clock">{time}</span>
     <div
       role="slider"
       tabindex="0"

@@ -60,8 +60,7 @@
 <svelte:window onkeydowncapture={keydown} />
 
 <div
-  class="screen"
-  class:black={isBlack}
+  class={['screen', { black: isBlack }]}
   {@attach coverPage}
   data-testid="compared-presentation"
   {@attach observeSize(resized)}

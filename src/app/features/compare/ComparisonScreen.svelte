@@ -40,9 +40,9 @@
   }
 </script>
 
-<div class="pair" class:short-names={hasShortNames} style:--stage-height="{leastHeight}px">
+<div class={['pair', { 'short-names': hasShortNames }]} style:--stage-height="{leastHeight}px">
   {#each [0, 1] as const as side (side)}
-    {@const { frame } = moment.sides[side]}
+    {const { frame } = $derived(moment.sides[side])}
     <section data-testid="compared">
       <header>
         <h2><SideName name={info.sides[side].name} /></h2>

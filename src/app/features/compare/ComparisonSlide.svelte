@@ -27,8 +27,7 @@
 </script>
 
 <div
-  class="slide"
-  class:stacked={isStacked}
+  class={['slide', { stacked: isStacked }]}
   style:--u="{unit}px"
   style:width="{width}px"
   style:height="{height}px"
@@ -52,9 +51,9 @@
         {#if showsTitle}
           <p class="headline">{info.title}</p>
         {:else if verdict !== null}
-          <p class="headline" class:long={verdict.length > 120}>{verdict}</p>
+          <p class={['headline', { long: verdict.length > 120 }]}>{verdict}</p>
         {:else if difference !== null}
-          <p class="headline" class:long={caption.text.length > 120}>
+          <p class={['headline', { long: caption.text.length > 120 }]}>
             <b>{caption.lead}</b>
             {caption.text}
           </p>
@@ -65,7 +64,7 @@
         {/if}
       </div>
       <div class="timeline">
-        <span class:step={moment.elapsedMs === null}>
+        <span class={{ step: moment.elapsedMs === null }}>
           {timeText(info, index, moment.elapsedMs)}
         </span>
         <div><Track {info} {index} /></div>

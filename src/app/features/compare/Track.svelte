@@ -16,8 +16,7 @@
   {/each}
   {#each info.differences as { at } (at)}
     <i
-      class="difference"
-      class:first={at === first}
+      class={['difference', { first: at === first }]}
       data-testid="timeline-difference"
       style:left={percent(at)}
     ></i>

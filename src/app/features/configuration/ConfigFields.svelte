@@ -27,7 +27,7 @@
   {t().settingsNote}
 </p>
 {#each draft.fields as field, index (field.name)}
-  {@const reason = reasonOf(field.name)}
+  {const reason = $derived(reasonOf(field.name))}
   {#if field.group !== '' && field.group !== draft.fields[index - 1]?.group}
     <h3>{field.group}</h3>
   {/if}
@@ -56,7 +56,7 @@
         }}
       />
     {/if}
-    <small id={`config-${field.name}`} class:error={reason !== null}>
+    <small id={`config-${field.name}`} class={{ error: reason !== null }}>
       {reason ?? field.hint}
     </small>
   </label>

@@ -74,7 +74,7 @@
 <p class="fine">{t().commandsHint}</p>
 <ol class="bare" bind:this={list} data-testid="editor-commands">
   {#each lesson.steps as { command, beat }, index (index)}
-    {@const commandNumber = index + 1}
+    {const commandNumber = $derived(index + 1)}
     <li class="entry">
       <button
         type="button"
@@ -104,7 +104,7 @@
 <PlayheadFooter action={t().addCommand} onaction={() => openDialog(null)} />
 
 {#if dialog !== null}
-  {@const { changed, frame, context, values } = dialog}
+  {const { changed, frame, context, values } = $derived(dialog)}
   <CommandDialog
     modelId={lesson.modelId}
     {context}

@@ -60,7 +60,7 @@
   </label>
   <ul class="stack">
     {#each question.choices as choice, index (index)}
-      {@const label = graded?.choices[index] ?? ''}
+      {const label = $derived(graded?.choices[index] ?? '')}
       <li class="inline">
         <b>{label}</b>
         {#if index === graded?.right}

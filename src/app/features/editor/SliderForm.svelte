@@ -81,7 +81,7 @@
   {/each}
 </div>
 {#if range.problem !== null}
-  {@const { from, to, unit } = slider}
+  {const { from, to, unit } = $derived(slider)}
   <p class="callout error" role="alert">
     {t().rangeRejected(range.problem, valueText(from, unit), valueText(to, unit))}
   </p>

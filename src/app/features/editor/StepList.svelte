@@ -54,8 +54,8 @@
 {#each problemsAt(undefined) as problem, index (index)}<Problem {editor} {problem} />{/each}
 <ol class="bare" bind:this={list} data-testid="editor-steps">
   {#each rows as { commandNumber, step, question } (step?.label ?? commandNumber)}
-    {@const problems = problemsAt(commandNumber)}
-    {@const isCurrent = commandNumber === editor.currentCommand}
+    {const problems = $derived(problemsAt(commandNumber))}
+    {const isCurrent = $derived(commandNumber === editor.currentCommand)}
     <li class="entry">
       <button
         type="button"

@@ -33,7 +33,7 @@
   }
 </script>
 
-<div class="choices" class:open={chosen === null} bind:this={choices}>
+<div class={['choices', { open: chosen === null }]} bind:this={choices}>
   <Segmented name="figure-{name}" legend={question} {options} value={chosen} onchange={choose} />
   <div class="outcomes" data-testid="outcomes">
     {#each options as { value, story } (value)}<OutcomeText

@@ -5,7 +5,7 @@
   const { outcome }: { outcome: Outcome | undefined } = $props();
 </script>
 
-<b class:error={outcome?.kind !== 'kept'}>
+<b class={{ error: outcome?.kind !== 'kept' }}>
   {outcome === undefined ? '\u00a0' : outcomeText(outcome)}
 </b>
 

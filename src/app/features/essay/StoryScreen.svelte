@@ -54,7 +54,7 @@
 </script>
 
 {#snippet step(direction: -1 | 1)}
-  {@const name = direction === 1 ? t().next : t().previous}
+  {const name = $derived(direction === 1 ? t().next : t().previous)}
   <button
     type="button"
     class="text-button"
@@ -83,8 +83,7 @@
   <div class="controls">
     <button
       type="button"
-      class="large"
-      class:primary={onblocked === undefined}
+      class={['large', { primary: onblocked === undefined }]}
       onclick={onblocked ?? toggle}
     >
       {#if player.playing}{t().pause}{:else}<span aria-hidden="true">▸</span>

@@ -26,7 +26,7 @@
 
 <Stage {moment} {...size} {wording} isOverview>
   {#snippet marks({ layout, columns }: Scene)}
-    {@const lane = laneOf(layout, leader?.brokerId)}
+    {const lane = $derived(laneOf(layout, leader?.brokerId))}
     {#if isOver && !story.isOverwritten && leader !== undefined && lane !== undefined}
       {#each story.lost as order, at (order)}
         <LostOrder {order} box={cellBox(columns, lane, leader.log.endOffset + at)} />

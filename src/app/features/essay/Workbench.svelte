@@ -91,7 +91,7 @@
           }}
         />
       {/each}
-      <p class="fine" class:hidden={Number(design.minIsr) <= Number(design.copies)}>
+      <p class={['fine', { hidden: Number(design.minIsr) <= Number(design.copies) }]}>
         {t().cappedMinimum}
       </p>
       {#if !isWhole}<p>{@render reset()}</p>{/if}
@@ -105,12 +105,12 @@
             : t().score(outcomes.filter(({ kind }) => kind === 'kept').length, outcomes.length)}
         </span>
       </div>
-      <div class="grid" class:hidden={hasNoStory} data-testid="days">
+      <div class={['grid', { hidden: hasNoStory }]} data-testid="days">
         {#each bench.days as each, at (each)}
           <button
             type="button"
             aria-current={each === day}
-            class:failed={(outcomes[at]?.kind ?? 'kept') !== 'kept'}
+            class={{ failed: (outcomes[at]?.kind ?? 'kept') !== 'kept' }}
             onclick={() => {
               play(each);
             }}
@@ -148,7 +148,7 @@
       {/if}
     </div>
   </div>
-  <div class="story" class:hidden={hasNoStory} bind:this={stage}>
+  <div class={['story', { hidden: hasNoStory }]} bind:this={stage}>
     <StoryScreen player={trial.player} action={t().playDay} prompt={t().ready} />
   </div>
   {#if isWhole}<div class="actions"><DesignActions {trial} {reset} /></div>{/if}

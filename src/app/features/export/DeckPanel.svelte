@@ -47,7 +47,7 @@
 </script>
 
 {#if format === 'pptx'}
-  <label class="option" class:muted={clipProblem !== null}>
+  <label class={['option', { muted: clipProblem !== null }]}>
     <input
       type="checkbox"
       checked={wantsClips && clipProblem === null}

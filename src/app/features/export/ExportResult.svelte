@@ -38,8 +38,7 @@
   {#each files as { kind, name, url, file }, at (name)}
     <li class="option">
       <a
-        class="button"
-        class:primary={at === 0}
+        class={['button', { primary: at === 0 }]}
         href={url}
         download={name}
         onclick={onsave}

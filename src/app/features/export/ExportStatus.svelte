@@ -47,7 +47,7 @@
 
 {#if phase.kind === 'working'}<ExportProgress {phase} />{/if}
 {#if asked !== null}
-  {@const isWorking = kind === 'working'}
+  {const isWorking = $derived(kind === 'working')}
   <p class="card callout" role="alert">{isWorking ? t().abandonQuestion : t().discardQuestion}</p>
   <p class="inline">
     <button type="button" class="primary" onclick={() => (asked = null)} {@attach focused}>

@@ -31,14 +31,13 @@
   <div class="controls">
     <button
       type="button"
-      class="large"
-      class:primary={!isDone}
+      class={['large', { primary: !isDone }]}
       disabled={isStill}
       onclick={player.act}
     >
       {t()[player.action]}
     </button>
-    <a class="button large" class:primary={isDone} href={course.href}>{course.label}</a>
+    <a class={['button large', { primary: isDone }]} href={course.href}>{course.label}</a>
     <div class="acks">
       <Segmented
         name="order-acks"

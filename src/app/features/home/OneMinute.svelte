@@ -18,7 +18,7 @@
       <ChevronRight />
     </a>
   </div>
-  <figure class="card flush" class:empty={children === undefined}>{@render children?.()}</figure>
+  <figure class={['card flush', { empty: children === undefined }]}>{@render children?.()}</figure>
 </section>
 
 <style>

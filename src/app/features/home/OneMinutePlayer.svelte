@@ -62,8 +62,7 @@
 </script>
 
 <div
-  class="player"
-  class:sideways={sideways.current}
+  class={['player', { sideways: sideways.current }]}
   aria-busy={run === null || session.isBusy}
   {@attach (node) => on(node, 'keydown', keydown)}
 >

@@ -50,7 +50,7 @@
 <figure data-testid="home-cluster" class={tone}>
   <figcaption aria-live="polite" aria-atomic="true" data-testid="order">
     {#if still !== undefined}
-      {@const { status, situation, value, leader } = still.order}
+      {const { status, situation, value, leader } = $derived(still.order)}
       <b><span aria-hidden="true">{SIGNS[status]}</span> {t()[status](value)}</b>
       <span>{t()[situation](leader)}</span>
     {/if}
@@ -68,7 +68,7 @@
               {height}
             >
               {#snippet marks({ layout, columns }: PlainScene)}
-                {@const lane = laneOf(layout, still.order.leader)}
+                {const lane = $derived(laneOf(layout, still.order.leader))}
                 {#if lane !== undefined}
                   <rect {...grow(cellBox(columns, lane, offset), 3)} rx="10" />
                 {/if}
@@ -79,7 +79,7 @@
       </div>
     {/if}
   </div>
-  <div class="legend" class:hidden={isStill}>
+  <div class={['legend', { hidden: isStill }]}>
     <LegendButton />
   </div>
 </figure>

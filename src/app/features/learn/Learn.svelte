@@ -192,7 +192,7 @@
     {/if}
   </div>
   {#if catalogue !== null && entries.value !== null}
-    {@const { exercises } = catalogue}
+    {const { exercises } = $derived(catalogue)}
     <div class="flow">
       <h2>{t().minikafkaHeading}</h2>
       <p class="muted">{t().minikafkaDescription}</p>

@@ -53,7 +53,7 @@
   {:else}
     <ul class="card flush divided">
       {#each list.entries as entry (entry.id)}
-        {@const { id, title, summary, language } = entry}
+        {const { id, title, summary, language } = $derived(entry)}
         <li class="inline">
           {#if renaming?.id === id}
             <form class="inline" onsubmit={rename}>

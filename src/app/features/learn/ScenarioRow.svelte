@@ -55,7 +55,7 @@
   </span>
 </a>
 {#if counterpart !== undefined}
-  {@const run = { runId: entry.id, scenarioId: entry.id, isOwn: false }}
+  {const run = $derived({ runId: entry.id, scenarioId: entry.id, isOwn: false })}
   <a class="comparison" href={comparisonHash(run, counterpart)}>{t().sideBySide}</a>
 {/if}
 

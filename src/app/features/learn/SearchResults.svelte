@@ -38,21 +38,21 @@
           <b>{common().legend}</b><MarkList found={result.found} />
         </div>
       {:else if result.kind === 'page'}
-        {@const { summary, advice, ...link } = result.page}
+        {const { summary, advice, ...link } = $derived(result.page)}
         <AnswerRow {...link} lang={foreign('en')}><p>{summary} {advice}</p></AnswerRow>
       {:else if result.kind === 'essay'}
-        {@const { id, title } = result.section}
+        {const { id, title } = $derived(result.section)}
         <AnswerRow label={t().essayLabel} {title} href="./{essayPath(chosen().language)}#{id}">
           <p>{result.excerpt}</p>
         </AnswerRow>
       {:else if result.kind === 'term'}
-        {@const { id, title, meaning } = result.term}
+        {const { id, title, meaning } = $derived(result.term)}
         <AnswerRow label={t().definitionLabel} {title} href={hashOf('glossary', id)}>
           <p><InlineText text={meaning} /></p>
         </AnswerRow>
       {:else if result.kind === 'question'}
-        {@const { id, ask, belief, verdict, exact, sections } = result.question}
-        {@const lang = isQuestionTranslated(id) ? undefined : foreign('en')}
+        {const { id, ask, belief, verdict, exact, sections } = $derived(result.question)}
+        {const lang = $derived(isQuestionTranslated(id) ? undefined : foreign('en'))}
         <AnswerRow
           label={t().questionLabel}
           title={ask}

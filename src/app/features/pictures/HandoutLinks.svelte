@@ -27,7 +27,7 @@
 </script>
 
 {#if titles.size > 0}
-  <footer class:local={!opensElsewhere(pageUrl())} data-testid="handout-links">
+  <footer class={{ local: !opensElsewhere(pageUrl()) }} data-testid="handout-links">
     <h2>{t().playYourself}</h2>
     <ul class="bare">
       {#each titles as [url, title] (url)}<li><b>{title}</b><SlideLink {url} /></li>{/each}

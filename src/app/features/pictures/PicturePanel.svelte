@@ -95,7 +95,11 @@
   </p>
   <p class="cards">
     {#each ['PNG', 'SVG'] as const as format (format)}
-      <button type="button" class:primary={format === 'PNG'} onclick={() => void download(format)}>
+      <button
+        type="button"
+        class={{ primary: format === 'PNG' }}
+        onclick={() => void download(format)}
+      >
         {t().download(format)}
       </button>
       <button type="button" onclick={() => void copy(format)}>{t().copy(format)}</button>

@@ -85,7 +85,7 @@
   <LinkWarning />
   {#each parts as part, index (index)}
     {#if 'figure' in part}
-      {@const { figure, run } = part}
+      {const { figure, run } = $derived(part)}
       {#if showsAnswers || choiceOf(playlist.items, index) === null}<HandoutFigure
           {figure}
           number={figures.indexOf(part) + 1}
@@ -97,8 +97,8 @@
     {:else if part.slide === 'decision'}
       <HandoutChoices choices={slideLines(part)}><h2>{part.heading}</h2></HandoutChoices>
     {:else if showsAnswers || part.slide !== 'summary'}
-      {@const code = codeLines(part).join('\n')}
-      {@const url = slideUrl(part.link, pageUrl())}
+      {const code = $derived(codeLines(part).join('\n'))}
+      {const url = $derived(slideUrl(part.link, pageUrl()))}
       <section class={[part.slide, hasMoreThanText(part) && 'figure']} data-testid="slide">
         {#if part.heading !== playlist.title}<h2>{part.heading}</h2>{/if}
         {#if part.slide === 'summary'}
@@ -113,7 +113,7 @@
             src={part.picture.data}
             alt={part.picture.description}
           />{/if}
-        {#if url !== null}<div class="link" class:local={!opensElsewhere(url)}>
+        {#if url !== null}<div class={['link', { local: !opensElsewhere(url) }]}>
             <SlideLink {url} />
           </div>{/if}
       </section>

@@ -10,14 +10,14 @@
 
 <ol class="card flush divided" data-testid="recap-lessons">
   {#each lessons as lesson (lesson.id)}
-    {@const reached = progress.progressOf(lesson.id)}
-    {@const isSolved = progress.hasSolvedChallenge(lesson.id)}
+    {const reached = $derived(progress.progressOf(lesson.id))}
+    {const isSolved = $derived(progress.hasSolvedChallenge(lesson.id))}
     <li>
       <div class="inline spread">
         <a href={startHash(lesson)}>{t().lessonTitle(lesson.number, lesson.title)}</a>
         <span class="fine">
-          <span class:done={reached === 'finished'}>{t()[reached]}</span> ·
-          <span class:done={isSolved}>
+          <span class={{ done: reached === 'finished' }}>{t()[reached]}</span> ·
+          <span class={{ done: isSolved }}>
             {isSolved ? t().challengeSolved : t().challengeNotSolved}
           </span>
         </span>

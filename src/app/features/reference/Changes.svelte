@@ -6,7 +6,7 @@
 </script>
 
 {#each ids as id, place (id)}
-  {@const href = proposalHref(id)}
+  {const href = $derived(proposalHref(id))}
   {#if place > 0}<span>, </span>{/if}
   {#if href === null}<span class="id fine">{id}</span>
   {:else}<a class="id fine" {href} rel="noreferrer external">{id}</a>{/if}

@@ -29,7 +29,7 @@
     {:else if part.kind === 'emphasis'}<em>{part.text}</em>
     {:else if part.kind === 'link'}<a href={part.href} rel="noreferrer external">{part.text}</a>
     {:else}
-      {@const link = placeLink(known, part.text)}
+      {const link = $derived(placeLink(known, part.text))}
       <a href={link.href}>{link.text}</a>
     {/if}
   {/each}

@@ -33,8 +33,8 @@
   <section class="flow" aria-labelledby={id}>
     <h2 {id} tabindex="-1" lang={foreign('en')}>{title}</h2>
     {#each questions as question (question.id)}
-      {@const verdict = VERDICTS[question.verdict]}
-      {@const lang = isQuestionTranslated(question.id) ? undefined : foreign('en')}
+      {const verdict = $derived(VERDICTS[question.verdict])}
+      {const lang = $derived(isQuestionTranslated(question.id) ? undefined : foreign('en'))}
       <article class="card flow">
         <h3 id={question.id} tabindex="-1">
           <a class="option" href={`#/questions/${question.id}`} {lang}>{question.ask}</a>
@@ -60,7 +60,7 @@
         {/if}
         {#if question.shown.length > 0}<ul class="shown bare" aria-label={t().scenarioLinksName}>
             {#each question.shown as shown, place (place)}
-              {@const link = shownLink(shown, known)}
+              {const link = $derived(shownLink(shown, known))}
               {#if link !== null}
                 <li class="option">
                   <span aria-hidden="true">▸</span>

@@ -28,7 +28,7 @@
         </thead>
         <tbody>
           {#each MODEL_DIFFERENCES[group] as difference (difference)}
-            {@const { title, miniKafka, kafka } = differenceTexts(difference)}
+            {const { title, miniKafka, kafka } = $derived(differenceTexts(difference))}
             <tr>
               <th scope="row">
                 {#if paired.has(difference)}

@@ -41,16 +41,16 @@
 </script>
 
 {#snippet replicaCell(replica: FetchReplica, above: FetchReplica)}
-  {@const { role, logEndOffset, highWatermark, remoteLogEndOffset } = replica}
+  {const { role, logEndOffset, highWatermark, remoteLogEndOffset } = $derived(replica)}
   <span class="visually-hidden">{t().leo}</span>
-  <span class:changed={logEndOffset !== above.logEndOffset}>{logEndOffset}</span>
+  <span class={{ changed: logEndOffset !== above.logEndOffset }}>{logEndOffset}</span>
   <span aria-hidden="true">/</span>
   <span class="visually-hidden">{t().hw}</span>
-  <span class:changed={highWatermark !== above.highWatermark}>{highWatermark ?? '–'}</span>
+  <span class={{ changed: highWatermark !== above.highWatermark }}>{highWatermark ?? '–'}</span>
   <small>
     {#if role !== 'follower'}{t()[role]}{/if}
     {#if remoteLogEndOffset !== undefined}
-      <span class="remote" class:changed={remoteLogEndOffset !== above.remoteLogEndOffset}>
+      <span class={['remote', { changed: remoteLogEndOffset !== above.remoteLogEndOffset }]}>
         {t().remote(remoteLogEndOffset ?? '?')}
       </span>
     {/if}
@@ -62,7 +62,9 @@
 {:else if table.total === 0}
   <p class="muted">{t().noFetches}</p>
 {:else}
-  {@const isLong = table.rows.at(-1)?.replicas.some(({ logEndOffset }) => logEndOffset > 999)}
+  {const isLong = $derived(
+    table.rows.at(-1)?.replicas.some(({ logEndOffset }) => logEndOffset > 999),
+  )}
   <WindowedTable
     label={t().fetchesTable}
     {table}
@@ -81,11 +83,11 @@
       {/each}
     {/snippet}
     {#snippet cells(row: FetchRow, index: number)}
-      {@const isCurrent = index === table.landmarks.playhead && row.frame <= frame}
-      {@const seek = () => {
+      {const isCurrent = $derived(index === table.landmarks.playhead && row.frame <= frame)}
+      {const seek = $derived(() => {
         position.followed = null;
         player.seek(row.frame);
-      }}
+      })}
       <th scope="row">
         <button
           type="button"
@@ -105,9 +107,9 @@
         </button>
       </th>
       {#each brokers as broker (broker)}
-        {@const replica = replicaAt(index, broker)}
+        {const replica = $derived(replicaAt(index, broker))}
         <!-- The keyboard uses the row's button. -->
-        <td class:isCurrent onclick={seek}>
+        <td class={{ isCurrent }} onclick={seek}>
           {#if replica}{@render replicaCell(replica, replicaAt(index - 1, broker) ?? replica)}{/if}
         </td>
       {/each}

@@ -22,13 +22,13 @@
 </script>
 
 <!-- The table's head would cover a label above the first row. -->
-<td class:isWatermark style:--label-top={offset === 0 ? '-4px' : undefined}>
+<td class={{ isWatermark }} style:--label-top={offset === 0 ? '-4px' : undefined}>
   {#if record !== null}
-    {@const { fill, onFill } = epochLook(record.leaderEpoch)}
-    {@const text = oneLine(record.value ?? 'null')}
+    {const { fill, onFill } = $derived(epochLook(record.leaderEpoch))}
+    {const text = $derived(oneLine(record.value ?? 'null'))}
     <div class={look} style:--fill={fill} style:--on-fill={onFill}>
       <span class="epoch" aria-hidden="true">{record.leaderEpoch}</span>
-      <bdi title={text} class:tombstone={record.value === null}>{text}</bdi>
+      <bdi title={text} class={{ tombstone: record.value === null }}>{text}</bdi>
       <span class="visually-hidden">, {t().epoch(record.leaderEpoch)}, {t()[look]}</span>
       {#if isWatermark}<b>{t().hw}</b>{/if}
     </div>

@@ -22,9 +22,10 @@
 {#if table === undefined}
   <p class="fine">{t().loading}</p>
 {:else}
-  {@const { replicas, divergences } = table}
-  {@const findings =
-    divergences.length > 0 ? divergenceSentences(divergences) : surplusSentences(replicas)}
+  {const { replicas, divergences } = $derived(table)}
+  {const findings = $derived(
+    divergences.length > 0 ? divergenceSentences(divergences) : surplusSentences(replicas),
+  )}
   <WindowedTable
     label={t().recordsTable}
     {table}
@@ -49,8 +50,11 @@
     {#snippet cells(row, offset)}
       <th
         scope="row"
-        class:diverges={offset === table.landmarks.divergence ||
-          divergences.some((pair) => pair.offset === offset)}
+        class={{
+          diverges:
+            offset === table.landmarks.divergence ||
+            divergences.some((pair) => pair.offset === offset),
+        }}
       >
         {#if recordsDiffer(row)}
           <span class="error" role="img" aria-label={t().recordsDiffer}>≠</span>

@@ -56,7 +56,7 @@
 <div class="flow" data-testid="stored-logs">
   <h2>{t().storage}</h2>
   {#if stored !== undefined}
-    {@const text = storedText(stored)}
+    {const text = $derived(storedText(stored))}
     <p>{text}</p>
     {#if trouble !== undefined && trouble !== text && trouble !== result}
       <p class="error">{trouble}</p>
@@ -65,7 +65,7 @@
   <button type="button" aria-disabled={isComparing} onclick={compare}>{t().compare}</button>
   <p
     role="status"
-    class:error={comparison !== null && 'sentence' in comparison}
+    class={{ error: comparison !== null && 'sentence' in comparison }}
     {@attach comparison && revealLine}
   >
     {isComparing ? t().comparing : result}

@@ -64,7 +64,7 @@
 
 <div class="jumps" role="group" aria-label={t().jumpTo}>
   {#each jumps as landmark (landmark)}
-    {@const isMissing = table.landmarks[landmark] === undefined}
+    {const isMissing = $derived(table.landmarks[landmark] === undefined)}
     <button
       type="button"
       aria-pressed={position.followed === landmark}

@@ -26,7 +26,7 @@
 </script>
 
 {#if error !== null || problems.length > 0}
-  <div class="banner inline" class:bad={error !== null} role="alert" data-testid="lesson-file">
+  <div class={['banner inline', { bad: error !== null }]} role="alert" data-testid="lesson-file">
     <!-- It scrolls if there are many problems. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="sentences" role="group" aria-label={t().bannerName} tabindex="0">

@@ -20,7 +20,7 @@
   const tooLong = $derived(frames > PRINTED_MAX);
 </script>
 
-<div class="bar" class:phone>
+<div class={['bar', { phone }]}>
   <span class="buttons" role="group" aria-label={t().spaceTime}>
     <button
       type="button"

@@ -102,9 +102,7 @@
 />
 
 <div
-  class="space-time-view"
-  class:phone
-  class:prints-run={printed.length > 0}
+  class={['space-time-view', { phone, 'prints-run': printed.length > 0 }]}
   data-testid="space-time"
 >
   <p class="print-title">

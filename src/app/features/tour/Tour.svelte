@@ -82,8 +82,7 @@
     ></div>
   {/if}
   <div
-    class="popup stack"
-    class:narrow
+    class={['popup stack', { narrow }]}
     role="dialog"
     aria-label={t().cardLabel(at + 1, steps.length, step.title)}
     aria-describedby="tour-text"

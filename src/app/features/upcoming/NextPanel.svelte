@@ -38,7 +38,7 @@
         <span class="when fine">{when(line)}</span>
         <span>{line.sentence}</span>
         {#if line.atMs !== null}
-          {@const at = line.atMs}
+          {const at = $derived(line.atMs)}
           <button
             type="button"
             class="text-button"

@@ -25,8 +25,9 @@
         <dd>
           {failureDescription(id)}
           {#if result !== null && result.verdict !== 'not-applicable'}
-            {@const { records, faults, choices, waitMs, interruptions, repairsAnywhere } =
-              result.bounds}
+            {const { records, faults, choices, waitMs, interruptions, repairsAnywhere } = $derived(
+              result.bounds,
+            )}
             {t().bounds(records, faults, roundedDuration(waitMs))}
             {#if choices > 1}{t().choices(number(choices))}{/if}
             {#if interruptions !== null}{t().limitedInterruptions(interruptions)}{/if}

@@ -30,7 +30,7 @@
   {#if fix === null}
     {isCancelled || hasFailed ? t().fixNotSearched : t().fixSearching}
   {:else if fix.kind === 'found'}
-    {@const { change } = fix}
+    {const { change } = $derived(fix)}
     <span {id} class="found">
       {paragraph([fixText(settings, fix, isBlocked), ...(needsDisks ? [t().fixNeedsDisks] : [])])}
     </span>
@@ -46,7 +46,7 @@
         {t().applyFix}
       </button>
       {#await code then known}
-        {@const href = known === null ? null : compareHash(known, settings, change)}
+        {const href = $derived(known === null ? null : compareHash(known, settings, change))}
         {#if href !== null}<a
             class="button text-button"
             {href}

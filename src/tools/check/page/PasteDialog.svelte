@@ -103,7 +103,7 @@
     {#if isUsable}
       <dl data-testid="settings-read">
         {#each SETTING_NAMES as name (name)}
-          {@const origin = reading.origins[name]}
+          {const origin = $derived(reading.origins[name])}
           <dt class={origin.kind}>{choiceTitle(name, reading.settings[name])}</dt>
           <dd class="muted">
             {origin.kind === 'read' ? t().readFrom(placeText(origin.place)) : originText(origin)}

@@ -46,8 +46,8 @@
 </script>
 
 {#if name !== undefined}
-  {@const origin = reading?.origins[name]}
-  {@const answers = answersTo(name)}
+  {const origin = $derived(reading?.origins[name])}
+  {const answers = $derived(answersTo(name))}
   <section
     class="callout inline"
     aria-labelledby={id}

@@ -74,7 +74,7 @@
       {/if}
     </div>
   </td>
-  <td class="writes" class:blocked={searched?.writes === 'blocked'}>
+  <td class={['writes', { blocked: searched?.writes === 'blocked' }]}>
     {#if searched !== null}
       <span class="column muted">{t().writesLabel}</span>
       {rejectsEveryWrite(settings) ? t().writesRejected : writesText(searched)}

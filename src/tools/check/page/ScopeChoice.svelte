@@ -16,7 +16,7 @@
 {#if kinds.length > 0}
   <div class="inline loose">
     {#each kinds as kind (kind)}
-      {@const { names, chosen } = reading[`${kind}s`]}
+      {const { names, chosen } = $derived(reading[`${kind}s`])}
       <label class="inline">
         {t()[`${kind}Checked`]}
         <select

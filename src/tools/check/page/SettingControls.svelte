@@ -21,9 +21,10 @@
 
 <div class="inline" role="group" aria-label={t().group}>
   {#each SETTING_NAMES.filter((name) => name !== 'elr' || possible.elr) as name (name)}
-    {@const obstacle =
-      name === 'idempotence' && !possible[name] ? t().idempotenceUnavailable : null}
-    {@const origin = name in alternatives ? UNCERTAIN : reading?.origins[name]}
+    {const obstacle = $derived(
+      name === 'idempotence' && !possible[name] ? t().idempotenceUnavailable : null,
+    )}
+    {const origin = $derived(name in alternatives ? UNCERTAIN : reading?.origins[name])}
     <div class={['field', origin?.kind]}>
       <select
         aria-label={t()[`${name}Label`]}

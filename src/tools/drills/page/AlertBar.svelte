@@ -17,7 +17,7 @@
   );
 </script>
 
-<section class="card inline" class:firing={!isCleared} aria-label={t().alert} data-testid="alert">
+<section class={['card inline', { firing: !isCleared }]} aria-label={t().alert} data-testid="alert">
   <div role="status">
     <h2>{isCleared ? t().cleared(metric) : t().firing(metric)}</h2>
     {#if !isCleared}<p class="muted">{note}</p>{/if}

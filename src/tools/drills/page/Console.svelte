@@ -17,7 +17,7 @@
   );
 </script>
 
-<section class="card" class:wide={shown !== 'terminal'} data-theme="dark" aria-label={t().tools}>
+<section class={['card', { wide: shown !== 'terminal' }]} data-theme="dark" aria-label={t().tools}>
   <div class="inline">
     {#each VIEWS as view (view)}
       <button type="button" aria-pressed={shown === view} onclick={() => (shown = view)}>

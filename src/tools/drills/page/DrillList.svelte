@@ -34,7 +34,7 @@
   </p>
   <ol class="cards">
     {#each DRILLS as { id, level }, at (id)}
-      {@const practice = practiceOf(id)}
+      {const practice = $derived(practiceOf(id))}
       <li>
         <a class="card field" href={drillHash(id)}>
           <b>{t().numbered(at + 1, drillTexts()[`${id}.title`])}</b>

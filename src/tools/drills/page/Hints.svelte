@@ -16,7 +16,7 @@
 
 <ol aria-live="polite" data-testid="hints" {@attach showNewest}>
   {#each METHOD_STEPS.slice(0, count) as step, at (step)}
-    {@const { question, advice } = textsOf(step)}
+    {const { question, advice } = $derived(textsOf(step))}
     <li>
       <b>{question}</b>
       {at < count - 1 ? answerTo(step, findings) : advice}

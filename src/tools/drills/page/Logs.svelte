@@ -38,7 +38,7 @@
 >
   {#if matching.length > SHOWN}<p class="muted">{t().lastLines(SHOWN, matching.length)}</p>{/if}
   {#each matching.slice(-SHOWN) as line, at (at)}
-    <pre class:shortened={!showsFull}>{#if file === ''}<span class="muted"
+    <pre class={{ shortened: !showsFull }}>{#if file === ''}<span class="muted"
           >{line.file}: </span>{/if}{line.text}</pre>
   {:else}
     <p class="muted">{t().noLines}</p>

@@ -59,10 +59,10 @@
   <div bind:clientWidth={width}>
     <svg {width} height={height + TIMES_HEIGHT} role="img" aria-label={summary}>
       {#each rows as row (row.name)}
-        {@const { name, gaps, bottom, fill, outline } = row}
+        {const { name, gaps, bottom, fill, outline } = $derived(row)}
         <text class="name" x={left - 6} y={bottom} text-anchor="end">{name}</text>
         <path class="fill" d={fill} />
-        <path class="line" class:isZero={highestOf(row) === 0} d={outline} />
+        <path class={['line', { isZero: highestOf(row) === 0 }]} d={outline} />
         {#each gaps as [from, to] (from)}
           <rect x={x(from - 1)} y={bottom - 5} width={x(to + 1) - x(from - 1)} height="7" />
         {/each}

@@ -71,7 +71,7 @@
   });
 </script>
 
-<section aria-label={t().replay} data-testid="replay" class:sideways={sideways.current}>
+<section aria-label={t().replay} data-testid="replay" class={{ sideways: sideways.current }}>
   {#if session.failure !== null}
     <p class="inline" role="alert">
       {session.failure.reason}

@@ -49,12 +49,12 @@
       </div>{/if}
   </div>
   {#if judged.value !== null}
-    {@const { screen, faultAtMs, actions } = judged.value}
-    {@const moments = [
+    {const { screen, faultAtMs, actions } = $derived(judged.value)}
+    {const moments = $derived([
       { atMs: faultAtMs, label: t().faultMoment(clockOf(faultAtMs)) },
       { atMs: screen.alertAtMs, label: t().alertMoment(clockOf(screen.alertAtMs)) },
       ...actions.map(({ atMs, input }) => ({ atMs, label: `${clockOf(atMs)} ${input}` })),
-    ]}
+    ])}
     <div class="stack">
       <Replay request={{ type: 'openDrillRun', ...attempt }}>
         {#snippet children(cursorMs, show)}

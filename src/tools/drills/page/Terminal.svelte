@@ -51,7 +51,7 @@
   <p class="muted">{t().terminalHelp}</p>
   {#each transcript as { input, output, isError }, at (at)}
     <pre class="input">$ {input}</pre>
-    <pre class:isError>{output}</pre>
+    <pre class={{ isError }}>{output}</pre>
   {/each}
   {#if transcript.length >= DRILL_LIMITS.inputs}<p class="muted">
       {t().full(DRILL_LIMITS.inputs)}

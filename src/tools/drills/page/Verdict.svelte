@@ -44,7 +44,7 @@
 
 <div class="flow" data-testid="drill-verdict">
   <h2
-    class:isSolved={shortfalls.length === 0}
+    class={{ isSolved: shortfalls.length === 0 }}
     tabindex="-1"
     {@attach (heading: HTMLElement) => {
       heading.focus();

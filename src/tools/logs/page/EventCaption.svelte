@@ -30,9 +30,8 @@
         {t().backButton}
       </button>
       <button
-        class="large"
+        class={['large', { primary: player.index < player.lastFrame }]}
         type="button"
-        class:primary={player.index < player.lastFrame}
         aria-disabled={player.index === player.lastFrame}
         onclick={() => {
           player.step(1);

@@ -30,7 +30,7 @@
 {#if from > 0}{@render jump(from - 1, t().earlierButton)}{/if}
 <ol class="bare" data-testid="event-list">
   {#each events.slice(from, from + PAGE) as { time, timeInherited, tone, headline }, place (from + place)}
-    {@const isCurrent = from + place === player.index}
+    {const isCurrent = $derived(from + place === player.index)}
     <li>
       <button
         class="item"

@@ -33,7 +33,7 @@
 
 <Timeline>
   {#snippet children(width, stacked)}
-    {@const drawn = tracksOf(events, { brokers, width, touch: phone })}
+    {const drawn = $derived(tracksOf(events, { brokers, width, touch: phone }))}
     <Transport {player} {clock} {note} clockTooltip={t().clockTooltip} {stacked} />
     <Tracks
       {drawn}

@@ -15,7 +15,7 @@
   const full = $derived(title === undefined ? t().lessonLink : t().namedLessonLink(title));
 </script>
 
-<a href={lessonHash(lesson)} class:short title={short ? full : undefined}>
+<a href={lessonHash(lesson)} class={{ short }} title={short ? full : undefined}>
   {short ? t().lessonLink : full}
 </a>
 

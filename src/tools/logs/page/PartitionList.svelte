@@ -79,7 +79,10 @@
     </div>
   {/if}
   <footer class="inline muted">
-    <span role="status" class:visually-hidden={rows.length === incident.partitions.ids.length}>
+    <span
+      role="status"
+      class={{ 'visually-hidden': rows.length === incident.partitions.ids.length }}
+    >
       {rows.length === 0
         ? t().noMatch(incident.query)
         : t().shown(number(rows.length), number(matches.length))}

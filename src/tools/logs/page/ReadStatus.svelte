@@ -15,7 +15,7 @@
 </script>
 
 {#if progress !== null}
-  {@const { bytesRead, totalBytes, name } = progress}
+  {const { bytesRead, totalBytes, name } = $derived(progress)}
   <div class="bar card" data-testid="reading" {@attach reveal}>
     <span role="status">{t().reading}</span>
     <progress aria-label={t().reading} value={totalBytes === 0 ? undefined : bytesRead / totalBytes}

@@ -7,7 +7,7 @@
 
 {#each text.split(COMMAND) as part, index (index)}
   {#if index % 2 === 1}<code>
-      {#each part.split(/( )/) as word, at (at)}<span class:flag={word.includes('-')}>
+      {#each part.split(/( )/) as word, at (at)}<span class={{ flag: word.includes('-') }}>
           {word}
         </span>{/each}
     </code>{:else}{part}{/if}

@@ -40,7 +40,7 @@
     <Texts {texts} />
   {/each}
   {#if row.load !== null}
-    {@const bar = row.load.box}
+    {const bar = $derived(row.load.box)}
     <g data-testid="load">
       <title>{t().loadTooltip}</title>
       <rect {...bar} rx={bar.height / 2} fill="var(--line)" />

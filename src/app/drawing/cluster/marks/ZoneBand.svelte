@@ -19,7 +19,7 @@
     stroke-dasharray="9 4"
   />
   {#if name !== null}
-    {@const { x, y } = centerOf(name.box)}
+    {const { x, y } = $derived(centerOf(name.box))}
     <g transform="translate({x} {y}) rotate(-90)">
       <Texts texts={[{ ...name.line, x: 0, y: 0, anchor: 'middle' }]} />
     </g>

@@ -8,7 +8,7 @@
 </script>
 
 {#if batch.isStack}
-  {@const { x, y, width, height } = batch.box}
+  {const { x, y, width, height } = $derived(batch.box)}
   <rect
     x={x + 3}
     y={y - 4}

@@ -46,7 +46,7 @@
       stroke-width={look === 'plate' ? 0 : look === 'note' ? 1 : 1.5}
     />
   {:else if ring !== undefined}
-    {@const size = { radius: ringSize * 0.36, thickness: ringSize * 0.17 }}
+    {const size = $derived({ radius: ringSize * 0.36, thickness: ringSize * 0.17 })}
     <g
       data-testid="ring"
       transform="translate({(isRingAbove ? width : ringSize) / 2} {(isRingAbove

@@ -27,7 +27,7 @@
         stroke-width="1.2"
       />
     {:else}
-      {@const side = height / 4}
+      {const side = $derived(height / 4)}
       <path
         d="M{left} {text.y - side}l{x} {-side} {x} {side}v{2 * side}l{-x} {side} {-x} {-side}z"
         fill={isHollow ? 'var(--card)' : look.fill}

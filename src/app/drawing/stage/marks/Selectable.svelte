@@ -99,8 +99,8 @@
   >
     <title>{description}</title>
     {#if Math.min(box.width, box.height) < stage.leastTarget}
-      {@const width = Math.max(stage.leastTarget, box.width)}
-      {@const height = Math.max(stage.leastTarget, box.height)}
+      {const width = $derived(Math.max(stage.leastTarget, box.width))}
+      {const height = $derived(Math.max(stage.leastTarget, box.height))}
       <rect
         x={box.x - (width - box.width) / 2}
         y={box.y - (height - box.height) / (spare === 'above' ? 1 : 2)}

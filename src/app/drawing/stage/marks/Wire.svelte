@@ -15,7 +15,7 @@
 <g opacity={wire.opacity} stroke="var(--{tone})" data-testid="wire" data-state={wire.state}>
   <path
     d={linePath(wire.line)}
-    class:verdict={hasVerdict}
+    class={{ verdict: hasVerdict }}
     stroke-dasharray={wire.state !== 'open' ? '1 6' : wire.isSilent ? '5 8' : undefined}
   />
   {#each wire.ports ?? [] as port, index (index)}

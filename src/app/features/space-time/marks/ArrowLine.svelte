@@ -92,7 +92,7 @@
     />
   {/if}
   {#if mark.journey.wait?.why !== 'paused'}
-    {@const at = mark.wait.line[0]}
+    {const at = $derived(mark.wait.line[0])}
     <path d={pausePath(at, k)} stroke="var(--ink)" stroke-width={1.7 * k} />
   {/if}
   {#if mark.wait.last !== null}

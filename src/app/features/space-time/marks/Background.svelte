@@ -38,7 +38,7 @@
   <path d={lineFrom(across)} stroke="var(--ink3)" stroke-width={2 * k} />
 {/each}
 {#each scene.lines.bands as { key, box, state, crown } (key)}
-  {@const look = epochLook(Math.max(0, state.epoch ?? 0), coloursEpochs)}
+  {const look = $derived(epochLook(Math.max(0, state.epoch ?? 0), coloursEpochs))}
   {#if state.look === 'believes'}
     <rect
       x={box.x}

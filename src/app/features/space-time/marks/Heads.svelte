@@ -18,7 +18,7 @@
 
 {#snippet face(head: HeadMark)}
   {#if head.disc !== null}
-    {@const { x, y, r } = head.disc}
+    {const { x, y, r } = $derived(head.disc)}
     <circle
       cx={x}
       cy={y}
@@ -65,7 +65,7 @@
 {/snippet}
 
 {#each heads as head (head.node)}
-  {@const { node } = head}
+  {const { node } = $derived(head)}
   {#if typeof node === 'number'}
     <Pick
       label={head.label}

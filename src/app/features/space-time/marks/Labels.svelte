@@ -18,7 +18,7 @@
     text-anchor={anchor}
     font-size={size}
     font-weight={bold ? 600 : 400}
-    class:mono
+    class={{ mono }}
     stroke={halo}
     stroke-width={size * 0.42}
     fill="var(--{tone})"

@@ -30,7 +30,7 @@
 </script>
 
 {#each scene.flags as { frame, broker, highWatermark, box, stem } (frame)}
-  {@const later = frame > index}
+  {const later = $derived(frame > index)}
   <Pick
     label={t().highWatermarkLeader(highWatermark, broker)}
     {box}
@@ -73,9 +73,9 @@
   </Pick>
 {/each}
 {#each scene.chips as chip (`${chip.frame} ${chip.broker}`)}
-  {@const { frame, broker, offset, box, text, isCut } = chip}
-  {@const look = epochLook(chip.leaderEpoch, coloursEpochs)}
-  {@const later = frame > index}
+  {const { frame, broker, offset, box, text, isCut } = $derived(chip)}
+  {const look = $derived(epochLook(chip.leaderEpoch, coloursEpochs))}
+  {const later = $derived(frame > index)}
   <Pick
     label={chip.label}
     {box}
@@ -124,7 +124,7 @@
   </Pick>
 {/each}
 {#each scene.divergences as { frame, broker, box, text, label } (`${frame} ${label}`)}
-  {@const later = frame > index}
+  {const later = $derived(frame > index)}
   <Pick
     {label}
     {box}
@@ -157,7 +157,7 @@
   </Pick>
 {/each}
 {#each scene.records as { frame, box, text, isPartition, label } (frame)}
-  {@const later = frame > index}
+  {const later = $derived(frame > index)}
   <Pick
     {label}
     {box}

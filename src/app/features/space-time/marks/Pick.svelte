@@ -33,7 +33,7 @@
   tabindex={reached ? 0 : -1}
   aria-label={label}
   aria-pressed={selected}
-  class:selected
+  class={{ selected }}
   onclick={onpick}
   onkeydown={press}
 >

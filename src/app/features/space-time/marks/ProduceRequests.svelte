@@ -18,9 +18,9 @@
 </script>
 
 {#each marks as { request, sentFrame, settledFrame, turnFrames, bar, title, name, outcome, y } (request)}
-  {@const isOpen = settledFrame === null || settledFrame > index}
-  {@const isLost = turnFrames.findLastIndex((frame) => frame <= index) % 2 === 0}
-  {@const later = sentFrame > index}
+  {const isOpen = $derived(settledFrame === null || settledFrame > index)}
+  {const isLost = $derived(turnFrames.findLastIndex((frame) => frame <= index) % 2 === 0)}
+  {const later = $derived(sentFrame > index)}
   <Pick
     label={t().requestName(
       title,

@@ -95,7 +95,7 @@
   {/if}
   {#each scene.lines.bands as { key, state, name } (key)}
     {#if name !== null}
-      {@const look = epochLook(Math.max(0, state.epoch ?? 0), coloursEpochs)}
+      {const look = $derived(epochLook(Math.max(0, state.epoch ?? 0), coloursEpochs))}
       {#if name.x <= past}
         <!-- The playhead passes behind the name. -->
         <rect
@@ -119,9 +119,9 @@
   {/each}
   <g clip-path="url(#{patterns}-plot)" fill="none">
     {#each scene.arrows as mark (mark.journey.id)}
-      {@const { id, end } = mark.journey}
-      {@const selected = selection.kind === 'message' && selection.message === id}
-      {@const state = arrowState(mark.journey, index)}
+      {const { id, end } = $derived(mark.journey)}
+      {const selected = $derived(selection.kind === 'message' && selection.message === id)}
+      {const state = $derived(arrowState(mark.journey, index))}
       <Pick
         label={mark.label}
         box={null}

@@ -95,13 +95,13 @@
           <tr>
             {#if hasList}
               <th scope="row" class="name">{student.listName ?? '–'}</th>
-              <td class="name" class:flagged={notes.length > 0}>{@render names()}</td>
+              <td class={['name', { flagged: notes.length > 0 }]}>{@render names()}</td>
             {:else}
-              <th scope="row" class="name" class:flagged={notes.length > 0}>{@render names()}</th>
+              <th scope="row" class={['name', { flagged: notes.length > 0 }]}>{@render names()}</th>
             {/if}
             <td class="count"><b>{total}</b> / {tasks.length}</td>
             {#each cells as result, at (at)}
-              <td class="result" class:solved={result?.solved === 'yes'}>
+              <td class={['result', { solved: result?.solved === 'yes' }]}>
                 {#if result === undefined}–{:else}<ResultMarks {result} />{/if}
               </td>
             {/each}

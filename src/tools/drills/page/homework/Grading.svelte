@@ -76,7 +76,7 @@
         }></textarea>
     </label>
     <div class="inline">
-      <button type="submit" class:primary={results === null}>{t().grade}</button>
+      <button type="submit" class={{ primary: results === null }}>{t().grade}</button>
       <button type="button" onclick={() => picker?.click()}>{t().chooseFiles}</button>
       {#each files as source (source)}
         <button

@@ -30,7 +30,7 @@
 <p class="inline">
   <button type="button" disabled={hash === null} class="primary" onclick={() => void copy()}>
     {t().copy}
-  </button><span class:unneeded={hash !== null}>{t().chooseTasks}</span>
+  </button><span class={{ unneeded: hash !== null }}>{t().chooseTasks}</span>
 </p>
 
 <style>

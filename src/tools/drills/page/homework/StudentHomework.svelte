@@ -72,7 +72,7 @@
           <button type="button" onclick={() => (form = 'correct')}>{t().correctName}</button>
           <button type="button" onclick={() => (form = 'change')}>{t().changeName}</button>
         </p>
-        {@const submission = student.submission(homework)}
+        {const submission = $derived(student.submission(homework))}
         {#key JSON.stringify(submission)}<TaskList {submission} {hash} {onchallenge} />{/key}
       {/if}
       <AllWork />

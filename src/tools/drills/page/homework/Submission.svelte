@@ -37,15 +37,16 @@
 </script>
 
 {#if open !== undefined}
-  {@const { work } = open}
-  {@const drill = drillById(work.id)}
+  {const { work } = $derived(open)}
+  {const drill = $derived(drillById(work.id))}
   {#key open}
     <DrillFrame title={open.title} detail={name} back={{ href: hash, label: t().allTasks }}>
       {#if work.kind === 'challenge'}
-        {@const { id, contentVersion, moves } = work}
+        {const { id, contentVersion, moves } = $derived(work)}
         <Replay request={{ type: 'openChallengeRun', id, contentVersion, moves }} />
       {:else if drill !== undefined && work.diagnosis !== null}
-        {@const { contentVersion, variant, inputs, diagnosis } = work}
+        {const { contentVersion, variant, inputs } = $derived(work)}
+        {const diagnosis = $derived(work.diagnosis)}
         <Reveal
           {drill}
           attempt={{ drill: drill.id, contentVersion, variant, inputs, diagnosis }}
@@ -63,7 +64,7 @@
     {/if}
     <ol class="stack">
       {#each tasks as task, at (at)}
-        {@const { work, solved, shortfalls, moves } = task}
+        {const { work, solved, shortfalls, moves } = $derived(task)}
         <li class="card stack">
           <h2>{t()[work.kind]} · {task.title}</h2>
           {#if task.task !== ''}<p class="muted">{task.task}</p>{/if}

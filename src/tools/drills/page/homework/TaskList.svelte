@@ -29,7 +29,7 @@
 
 <ol class="stack">
   {#each submission.value?.tasks ?? [] as task, at (at)}
-    {@const { kind, id } = task.work}
+    {const { kind, id } = $derived(task.work)}
     <li class="card">
       <h2>
         {#if kind === 'drill'}

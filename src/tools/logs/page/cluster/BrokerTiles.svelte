@@ -35,8 +35,7 @@
 </script>
 
 <div
-  class="zones"
-  class:compact={isCompact}
+  class={['zones', { compact: isCompact }]}
   style:--digits={String(cluster.brokers.at(-1)).length}
   data-testid="broker-tiles"
 >
@@ -57,8 +56,8 @@
         <span class="name">{t().noZone}</span>
       {/if}
       {#each brokers as broker (broker)}
-        {@const verdict = verdicts.get(broker) ?? 'unknown'}
-        {@const label = t()[`${verdict}Tile`]}
+        {const verdict = $derived(verdicts.get(broker) ?? 'unknown')}
+        {const label = $derived(t()[`${verdict}Tile`])}
         <button
           type="button"
           class="tile {TONES[verdict]}"

@@ -52,7 +52,7 @@
       </thead>
       <tbody>
         {#each story.brokers as row (row.broker)}
-          {@const { broker, status, leaders, preferredLeaders, missingFrom } = row}
+          {const { broker, status, leaders, preferredLeaders, missingFrom } = $derived(row)}
           <tr>
             <th scope="row">{broker}</th>
             {#if zones.size > 0}<td>{zones.get(broker) ?? t().unknown}</td>{/if}
@@ -63,7 +63,7 @@
               {statusText(row)}
             </td>
             <td class="count">{number(row.replicas)}</td>
-            <td class="count" class:off={leaders !== (preferredLeaders ?? leaders)}>
+            <td class={['count', { off: leaders !== (preferredLeaders ?? leaders) }]}>
               {number(leaders)}
             </td>
             <td class="count">

@@ -17,7 +17,7 @@
 
 <!-- A line never breaks inside an option. -->
 {#snippet words(text: string)}
-  {#each text.split(/( )/) as word, at (at)}<span class:flag={word.startsWith('--')}>
+  {#each text.split(/( )/) as word, at (at)}<span class={{ flag: word.startsWith('--') }}>
       {word}
     </span>{/each}
 {/snippet}

@@ -43,7 +43,7 @@
     </p>
   </header>
   <BrokerTiles {incident} />
-  <div role="status" class:visually-hidden={!isChosen}>
+  <div role="status" class={{ 'visually-hidden': !isChosen }}>
     {#if isChosen}<StopResult {incident} onclear={clear} />{/if}
   </div>
   <div class="inline">

@@ -86,7 +86,7 @@
   {#if status.kind === 'failed'}
     <div class="callout"><LoadFailure /></div>
   {:else if status.kind === 'notFound'}
-    {@const { goal, obstacle, run } = status}
+    {const { goal, obstacle, run } = $derived(status)}
     <p class="callout inline" role="alert">
       {obstacleText(obstacle, goal)}
       {#if obstacle.kind === 'noHistory'}{t().noHistoryAdvice}{/if}
