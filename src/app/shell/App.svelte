@@ -221,7 +221,7 @@
 
 <svelte:window onkeydown={keydown} onclickcapture={beforeClick} onhashchange={hashchange} />
 
-<div class="page" class:reading={router.content !== null} data-idle={idle ? 'true' : undefined}>
+<div class={['page', { reading: router.content !== null }]} data-idle={idle ? 'true' : undefined}>
   {#if windowKind === 'audience' && isWatching()}
     <ChunkOutlet chunk={servedLesson}>
       {#snippet children({ default: ServedLessonBanner })}
@@ -232,7 +232,7 @@
   {#if !presentation.active || windowKind === 'presenter' || router.content !== null}<ProgressHost
     />{/if}
   {#if router.content !== null}
-    {@const route = router.content}
+    {const route = $derived(router.content)}
     <TopBar {router} {presentation} {progress} {inspector} ontour={tour.start} />
     <Banners {updates} showsRun={false} />
     <ChunkOutlet chunk={chunkOfPage(route.page)}>

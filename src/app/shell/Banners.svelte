@@ -24,16 +24,15 @@
 </script>
 
 {#if failure !== null}
-  {@const { unopenedRunId: runId } = failure}
+  {const { unopenedRunId: runId } = $derived(failure)}
   <div
-    class="banner inline"
-    class:bad={failure.kind !== 'cancelled' && runId === undefined}
+    class={['banner inline', { bad: failure.kind !== 'cancelled' && runId === undefined }]}
     role="alert"
     data-testid="failure"
   >
     <p>
       {#if failure.field !== null && failure.sentence === undefined}
-        {@const words = investigate.load().module?.fieldName(failure.field) ?? null}
+        {const words = $derived(investigate.load().module?.fieldName(failure.field) ?? null)}
         {#if words === null}<code>{failure.field}</code>{/if}{`${words ?? ''}: `}
       {/if}{failure.sentence ?? sentence(failure.reason)}
       {failure.advice}

@@ -36,7 +36,7 @@
 
 <svelte:document onclickcapture={closeIfElsewhere} onkeydowncapture={keydown} />
 
-<header class:folds class:open={isOpen}>
+<header class={{ folds, open: isOpen }}>
   {#if folds}
     <button
       type="button"

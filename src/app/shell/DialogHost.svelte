@@ -54,7 +54,7 @@
         }}
   />
 {:else if dialog?.kind === 'export'}
-  {@const { format, talkId } = dialog}
+  {const { format, talkId } = $derived(dialog)}
   <ChunkOutlet chunk={exportChunk}>
     {#snippet children({ ExportDialog, runToExport, talkToExport }: ExportChunk)}
       {#if talkId !== undefined}
@@ -66,7 +66,7 @@
           {/if}
         {/await}
       {:else if session.run !== null}
-        {@const subject = runToExport(session, session.run, narrative.step)}
+        {const subject = $derived(runToExport(session, session.run, narrative.step))}
         <ExportDialog {subject} first={format} onclose={dialogs.close} />
       {/if}
     {/snippet}

@@ -99,7 +99,7 @@
   >
     {#each panels.filter(({ id, foldedIn = id }) => foldedIn === shown.id) as panel (panel.id)}
       {#if panel === shown}{@render body(panel)}{:else}
-        {@const isOpen = panel.id === inspector.panel}
+        {const isOpen = $derived(panel.id === inspector.panel)}
         <details class="folded flow" open={isOpen}>
           <summary
             onclick={(event) => {

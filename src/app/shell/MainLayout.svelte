@@ -241,14 +241,14 @@
 {/snippet}
 
 {#snippet scoreboard()}
-  {@const frame = moment && shownFrame(moment)}
+  {const frame = $derived(moment && shownFrame(moment))}
   {#if parts !== null && frame !== null && showsScoreboard(frame.view)}<parts.Scoreboard
       {frame}
     />{/if}
 {/snippet}
 
 {#snippet viewSwitch()}
-  <div class="switch" class:space-time={inSpaceTime}>
+  <div class={['switch', { 'space-time': inSpaceTime }]}>
     <!-- The sandbox has enough buttons, so its legend is only in the menu. -->
     {#if !inSpaceTime && !inSandbox && (!stacked.current || debriefing.shown !== null)}<LegendButton
       />{/if}
@@ -300,15 +300,17 @@
 {/snippet}
 
 <main
-  class:inspecting={hasSidePanel}
-  class:sideways={isSideways}
-  class:crowded={hasSidePanel && mainWidth < THREE_COLUMNS_WIDTH}
-  class:pinning={pinsTimeline && !hasSidePanel}
-  class:exercising={task !== null || hasCode || ending.part !== null}
-  class:prompting={run?.isOwn === false && run.questions.length + run.invitations.length > 0}
-  class:asking={prompts.current === 'question'}
-  class:judging={prompts.judged !== null}
-  class:debriefing={debriefing.shown !== null}
+  class={{
+    inspecting: hasSidePanel,
+    sideways: isSideways,
+    crowded: hasSidePanel && mainWidth < THREE_COLUMNS_WIDTH,
+    pinning: pinsTimeline && !hasSidePanel,
+    exercising: task !== null || hasCode || ending.part !== null,
+    prompting: run?.isOwn === false && run.questions.length + run.invitations.length > 0,
+    asking: prompts.current === 'question',
+    judging: prompts.judged !== null,
+    debriefing: debriefing.shown !== null,
+  }}
   {@attach observeSize((size) => ({ width: mainWidth, height: mainHeight } = size))}
 >
   <div
@@ -376,7 +378,7 @@
       <!-- The focus stays here when a debrief closes. -->
       <div class="caption" tabindex="-1" {@attach keepFocus} {@attach !startsAtTop && startTabbing}>
         {#if debriefing.shown !== null && parts !== null}
-          {@const { shown } = debriefing}
+          {const shown = $derived(debriefing.shown)}
           {#key shown}<parts.DebriefPanel {shown} />{/key}
         {:else}
           <Caption

@@ -161,7 +161,7 @@
         <button type="button" class="item" onclick={theme.next}>{t().theme(theme.current)}</button>
         <!-- Keyed by position, so that the pressed button keeps the focus. -->
         {#each LANGUAGE_CODES.filter((code) => code !== chosen().language && hasLanguage(code)) as code, at (at)}
-          {@const { tag, name } = LANGUAGES[code]}
+          {const { tag, name } = $derived(LANGUAGES[code])}
           <button type="button" class="item" onclick={() => switchLanguage(context, code)}>
             {t().languageItem(languageName(code), code)}
             <span lang={tag}>{name}</span>

@@ -20,7 +20,7 @@
   <ul class="cards" style:--card-width="240px">
     {#each links as { href, sketch, title, summary, action }, at (href)}
       <SketchCard {sketch} {title} {summary}>
-        <a class="button large" class:primary={at === 0} {href}>{action ?? title}</a>
+        <a class={['button large', { primary: at === 0 }]} {href}>{action ?? title}</a>
       </SketchCard>
     {/each}
   </ul>

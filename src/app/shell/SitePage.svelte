@@ -16,7 +16,7 @@
 </script>
 
 <main class={layout} data-testid={page} {@attach keepScrollPosition({ page, id })}>
-  <div class:flow={layout !== 'full'}>{@render children()}</div>
+  <div class={{ flow: layout !== 'full' }}>{@render children()}</div>
 </main>
 
 <style>

@@ -98,12 +98,11 @@
 {/snippet}
 
 <Bar home="#/" current={section} folds={showsRun}>
-  <div class="place" class:visually-hidden={showsGoals}>
+  <div class={['place', { 'visually-hidden': showsGoals }]}>
     {#if showsRun}
       <h1 class="title" data-testid="title" {title}>{title}</h1>
       <span
-        class="model fine"
-        class:badge={isTeachingModel && model !== ''}
+        class={['model fine', { badge: isTeachingModel && model !== '' }]}
         data-testid="run-model"
       >
         {model}
@@ -120,7 +119,7 @@
   {/if}
   <div class="inline buttons">
     {#if showsRun && run?.isOwn === true}
-      {@const name = run.undo === null ? t().undo : t().undoCommand(run.undo)}
+      {const name = $derived(run.undo === null ? t().undo : t().undoCommand(run.undo))}
       <button
         type="button"
         class="quiet"

@@ -131,11 +131,15 @@
 {/snippet}
 
 <section
-  class="caption"
-  class:collapsed
-  class:whole={prompts.current === 'question' || Boolean(session.run?.tryIt)}
-  class:playing={player.playing}
-  class:live={isLive && !collapsed && lossNotice === null && violatedSoFar.length === 0}
+  class={[
+    'caption',
+    {
+      collapsed,
+      whole: prompts.current === 'question' || Boolean(session.run?.tryIt),
+      playing: player.playing,
+      live: isLive && !collapsed && lossNotice === null && violatedSoFar.length === 0,
+    },
+  ]}
   aria-label={t().region}
   data-testid="caption"
   tabindex="-1"
@@ -158,14 +162,14 @@
         <p class="context">{player.playing ? common().endOfStepLabel : t().ahead}</p>
       {/if}
       <div data-testid="caption-text" {lang}>
-        <h2 class:long={headline.length > LONG_HEADLINE}>{headline}</h2>
+        <h2 class={{ long: headline.length > LONG_HEADLINE }}>{headline}</h2>
         <p class="explanation">{explanation}</p>
       </div>
       {#if caption.step?.code !== undefined}<StepCode {...caption.step.code} />{/if}
     {/if}
     {#each violations as { id, statement, broken } (id)}
-      {@const found = narrative.accountOf(id, broken)}
-      <p class="violation" class:gap={found?.isHarmlessGap}>
+      {const found = $derived(narrative.accountOf(id, broken))}
+      <p class={['violation', { gap: found?.isHarmlessGap }]}>
         {found?.isHarmlessGap === true ? found.account : t().violatedHere(statement)}
       </p>
     {/each}
@@ -180,14 +184,13 @@
           onclick={() => void debriefing.openNewest('lost')}
         >
           <span>{lossNotice}</span>
-          <u class:visually-hidden={violatedSoFar.length > 0}>{t().showCauses}</u>
+          <u class={{ 'visually-hidden': violatedSoFar.length > 0 }}>{t().showCauses}</u>
         </button>
       {/if}
       {#if violatedSoFar.length > 0}
         <button
           type="button"
-          class="alert"
-          class:gap={isOnlyGap}
+          class={['alert', { gap: isOnlyGap }]}
           data-testid="invariant-alert"
           onclick={() => {
             oninspect('invariants');
@@ -233,7 +236,7 @@
       <button
         type="button"
         id="next-button"
-        class:primary={next === undefined ? !atEnd && !isGuessing : next.isPrimary}
+        class={{ primary: next === undefined ? !atEnd && !isGuessing : next.isPrimary }}
         aria-disabled={atEnd && next === undefined}
         onclick={() => {
           onstep();

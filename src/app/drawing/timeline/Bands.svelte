@@ -26,14 +26,20 @@
   <div class="row" style:top="{row.top}px" style:height="{row.bottom - row.top}px">
     <span class="name" style:width="{layout.left - 12}px">{names[index]}</span>
     {#each bands[index] ?? [] as period, at (at)}
-      {@const look =
+      {const look = $derived(
         period.state === 'leader' && period.leaderEpoch !== null
           ? epochLook(period.leaderEpoch, coloursEpochs)
-          : null}
+          : null,
+      )}
       <div
-        class="period {period.state}"
-        class:continued={look === null && bands[index]?.[at + 1]?.state === period.state}
-        class:in-isr={period.role === 'leader' || period.role === 'in-sync'}
+        class={[
+          'period',
+          period.state,
+          {
+            continued: look === null && bands[index]?.[at + 1]?.state === period.state,
+            'in-isr': period.role === 'leader' || period.role === 'in-sync',
+          },
+        ]}
         role="img"
         aria-label={period.description}
         style:left="{period.x}px"

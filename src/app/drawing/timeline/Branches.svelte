@@ -19,7 +19,7 @@
   const pointOf = (runId: string) => points.find((point) => point.run.runId === runId);
 </script>
 
-<div class:stacked>
+<div class={{ stacked }}>
   <div class="list">
     <span aria-hidden="true">{t().branchCount(run.family.length - 1)} <ChevronDown /></span>
     <select
@@ -31,17 +31,17 @@
       }}
     >
       {#each run.family as member (member.runId)}
-        {@const point = pointOf(member.runId)}
-        {@const name = branchName(member)}
+        {const point = $derived(pointOf(member.runId))}
+        {const name = $derived(branchName(member))}
         <option value={member.runId}>
           {point === undefined ? name : t().branchOption(name, point.divergesAfter)}
         </option>
       {/each}
     </select>
   </div>
-  <div class="buttons" class:above-names={run.isOwn}>
+  <div class={['buttons', { 'above-names': run.isOwn }]}>
     {#each branchButtons(points, scale, until) as { run: other, divergesAfter, x, label } (other.runId)}
-      {@const description = t().openBranchButton(branchName(other), divergesAfter)}
+      {const description = $derived(t().openBranchButton(branchName(other), divergesAfter))}
       <button
         type="button"
         aria-label={description}

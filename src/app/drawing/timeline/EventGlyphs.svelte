@@ -17,11 +17,10 @@
 </script>
 
 {#each marks as { frame, mark, importance, x, words }, place (place)}
-  {@const glyph = glyphOf(mark)}
-  {@const emphasis = isGraded ? emphasisOf(importance) : 'medium'}
+  {const glyph = $derived(glyphOf(mark))}
+  {const emphasis = $derived(isGraded ? emphasisOf(importance) : 'medium')}
   <path
-    class="{glyph.paint} {glyph.tone}"
-    class:faint={emphasis === 'low'}
+    class={[glyph.paint, glyph.tone, { faint: emphasis === 'low' }]}
     d={placedPath(glyph.path, { x, y, size: SIZE[emphasis] })}
     stroke-width={(glyph.tone === 'good' || glyph.tone === 'bad' ? 2 : 1.7) * SIZE[emphasis]}
     role="img"

@@ -94,7 +94,7 @@
 </script>
 
 {#snippet handle(bar: FaultBar, grip: Grip)}
-  {@const ms = grip === 'end' ? (bar.toMs ?? endMs) : bar.fromMs}
+  {const ms = $derived(grip === 'end' ? (bar.toMs ?? endMs) : bar.fromMs)}
   <div
     class="grip {grip}"
     role="slider"
@@ -126,8 +126,7 @@
 
 <div
   bind:this={root}
-  class="faults"
-  class:scrolls={strip.scrolls}
+  class={['faults', { scrolls: strip.scrolls }]}
   role="group"
   aria-label={t().faults}
   aria-busy={editor.isBusy}
@@ -147,14 +146,13 @@
       style:top="{lane * strip.pitch}px"
     >
       <div
-        class="bar"
-        class:open={bar.toMs === null}
+        class={['bar', { open: bar.toMs === null }]}
         style:left="{from - left}px"
         style:width="{to - from}px"
       ></div>
       <span class="label {labelAt}" aria-hidden="true">{label}</span>
       {#if isEditable}
-        {@const { fromMs, toMs } = atRest[index]?.bar ?? bar}
+        {const { fromMs, toMs } = $derived(atRest[index]?.bar ?? bar)}
         {#if bar.hasLength && isShown(fromMs)}{@render handle(bar, 'start')}{/if}
         {@render handle(bar, 'whole')}
         {#if bar.hasLength && isShown(toMs ?? endMs)}{@render handle(bar, 'end')}{/if}
@@ -164,7 +162,7 @@
   <span {id} hidden>{t().keyHint}</span>
 </div>
 {#if editor.inForm !== null}
-  {@const bar = editor.inForm}
+  {const bar = $derived(editor.inForm)}
   <FaultDialog
     {bar}
     onchange={(span) => {

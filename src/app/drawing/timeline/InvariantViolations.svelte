@@ -20,14 +20,16 @@
   <div class="since" style:left="{first.x}px" style:width="{right - first.x}px"></div>
 {/if}
 {#each violations as mark (mark.frame)}
-  {@const { frame, x, invariants } = mark}
-  {@const isGap = isKnownGap(mark)}
-  {@const names = series([
-    ...new Set(invariants.map(({ id, expected }) => (expected ? t().expectedViolation(id) : id))),
-  ])}
+  {const { frame, x, invariants } = $derived(mark)}
+  {const isGap = $derived(isKnownGap(mark))}
+  {const names = $derived(
+    series([
+      ...new Set(invariants.map(({ id, expected }) => (expected ? t().expectedViolation(id) : id))),
+    ]),
+  )}
   <button
     type="button"
-    class:gap={isGap}
+    class={{ gap: isGap }}
     aria-label={t().violationButton(
       frame,
       names,
@@ -42,7 +44,7 @@
       <rect x="-7" y="-7" width="14" height="14" rx="2.5" />
       <path d="M-3.4,-3.4L3.4,3.4M3.4,-3.4L-3.4,3.4" />
     </svg>
-    <span class="name" class:leftwards={x > width / 2}>
+    <span class={['name', { leftwards: x > width / 2 }]}>
       {isGap ? t().knownGapTooltip : t().violationTooltip(names)}
     </span>
   </button>

@@ -43,7 +43,7 @@
 <Timeline width={given.width}>
   {#snippet children(width, stacked)}
     {#if run !== null && overview !== null}
-      {@const isCompact = stacked && overview.underReplicated === undefined}
+      {const isCompact = $derived(stacked && overview.underReplicated === undefined)}
       <RunTransport {stacked} {isCompact} {detailed} />
       <RunTracks
         {run}

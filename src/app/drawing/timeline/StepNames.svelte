@@ -25,7 +25,7 @@
 
 <svg width="100%" height={layout.topY + 8} aria-hidden="true">
   {#each labels as label, place (place)}
-    <path class:current={label.frame === current?.frame} d={lineOf(label)} />
+    <path class={{ current: label.frame === current?.frame }} d={lineOf(label)} />
   {/each}
   {#each hasDots ? markers.filter(hasDot) : [] as { frame, x, tone }, place (place)}
     <circle class={tone} cx={x} cy={layout.topY} r={frame === current?.frame ? 5.5 : 4} />
@@ -33,7 +33,7 @@
 </svg>
 {#each labels as { frame, name, left, right }, place (place)}
   <div
-    class:current={frame === current?.frame}
+    class={{ current: frame === current?.frame }}
     data-testid="timeline-step"
     style:left="{left}px"
     style:width="{right - left}px"

@@ -23,10 +23,11 @@
 </svg>
 {#each labels as { frame, name, kind, tone, hasQuestion, left, right, flipped }, place (place)}
   <div
-    class="step {tone}"
-    class:flipped
-    class:reached={frame <= index || kind === 'event'}
-    class:current={frame === current?.frame}
+    class={[
+      'step',
+      tone,
+      { flipped, reached: frame <= index || kind === 'event', current: frame === current?.frame },
+    ]}
     data-testid="timeline-step"
     style:left="{left}px"
     style:width="{right - left}px"

@@ -92,7 +92,7 @@
     </svg>
     <Steps {markers} labels={namesY === null ? labels : []} {current} {index} {layout} />
     {#if namesY !== null}
-      {@const hasDots = marks.length === 0 || layout.details !== null}
+      {const hasDots = $derived(marks.length === 0 || layout.details !== null)}
       <StepNames {markers} {labels} {current} {layout} {namesY} {hasDots} />
     {/if}
   </div>
@@ -105,8 +105,7 @@
     ></div>
   </div>
   <div
-    class="slider"
-    class:over-mark={hovered?.isMark}
+    class={['slider', { 'over-mark': hovered?.isMark }]}
     role="slider"
     tabindex="0"
     aria-label={t().sliderName}
@@ -128,7 +127,7 @@
   ></div>
   {@render children?.()}
   {#if mouse !== null && hovered !== null}
-    {@const x = mouse.x + layout.left}
+    {const x = $derived(mouse.x + layout.left)}
     <p
       class="tooltip"
       data-testid="timeline-tooltip"

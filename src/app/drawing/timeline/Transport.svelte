@@ -61,13 +61,11 @@
 {/snippet}
 
 <div
-  class="transport"
-  class:stacked
-  class:compact={isCompact}
+  class={['transport', { stacked, compact: isCompact }]}
   role="group"
   aria-label={t().controlsName}
 >
-  <span class="play" class:raised={live === null}><PlayButton {player} /></span>
+  <span class={['play', { raised: live === null }]}><PlayButton {player} /></span>
   <p class="clock" title={clockTooltip}>
     <span class="time" data-testid="clock">{clock}</span>
     <span data-testid="pace">{note}</span>

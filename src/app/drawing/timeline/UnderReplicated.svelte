@@ -43,7 +43,7 @@
     {#each labels as { frame, text, x, y } (frame)}<text class="count" {x} {y}>{text}</text>{/each}
   </g>
   {#if events !== undefined}
-    {@const y = (events.top + events.bottom) / 2}
+    {const y = $derived((events.top + events.bottom) / 2)}
     <text class="name" x={nameX} y={y + 4}>{t().eventsRow}</text>
   {/if}
 </svg>

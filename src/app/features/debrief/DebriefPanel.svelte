@@ -89,11 +89,11 @@
       {#if earlierMs !== null}
         <button type="button" onclick={() => void debriefing.openEarlier()}>{t().earlier}</button>
       {/if}
-      <button type="button" class:primary={remedy === null} onclick={debriefing.keepPlaying}>
+      <button type="button" class={{ primary: remedy === null }} onclick={debriefing.keepPlaying}>
         {t().keepPlaying}
       </button>
       {#if remedy !== null && session.run !== null}
-        {@const [run, { changes, label }] = [session.run, remedy]}
+        {const [run, { changes, label }] = $derived([session.run, remedy])}
         <button
           type="button"
           class="primary"

@@ -47,8 +47,8 @@
   {#if sentences.length === 0}
     <p class="fine">{t().loading}</p>
   {:else}
-    {@const first = sentences[0]?.index ?? 0}
-    {@const last = sentences.at(-1)?.index ?? 0}
+    {const first = $derived(sentences[0]?.index ?? 0)}
+    {const last = $derived(sentences.at(-1)?.index ?? 0)}
     {#if blankAfter === null && (first > 0 || last < frames - 1)}
       <p class="fine">{t().visibleRange(first, last, frames - 1)}</p>
     {/if}
@@ -56,7 +56,7 @@
       {#each sentences as line, place (line.index)}
         <li>
           {#if isTimed && line.nowMs !== sentences[place - 1]?.nowMs}
-            {@const passed = line.nowMs - (sentences[place - 1]?.nowMs ?? line.nowMs)}
+            {const passed = $derived(line.nowMs - (sentences[place - 1]?.nowMs ?? line.nowMs))}
             <p class="time fine">
               {milliseconds(line.nowMs)}{passed < LONG_MS
                 ? ''
@@ -72,7 +72,7 @@
               player.seek(line.index);
             }}
           >
-            <span class="number fine" class:error={line.error !== null}>{line.index}</span>
+            <span class={['number fine', { error: line.error !== null }]}>{line.index}</span>
             <span>
               {line.sentence}{#if line.error !== null}<code class="error">{line.error}</code>{/if}
             </span>

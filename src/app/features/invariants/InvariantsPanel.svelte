@@ -21,16 +21,18 @@
     <h2>{t().violatedHeading}</h2>
     {#each violatedSoFar as { id, statement, broken } (id)}
       {#if broken !== null}
-        {@const places = [broken, ...(broken.later ?? [])].filter(
-          ({ frame }) => frame <= narrative.index,
+        {const places = $derived(
+          [broken, ...(broken.later ?? [])].filter(({ frame }) => frame <= narrative.index),
         )}
         <div
-          class="callout flow"
-          class:error={!places.every((place) => narrative.accountOf(id, place)?.isHarmlessGap)}
+          class={[
+            'callout flow',
+            { error: !places.every((place) => narrative.accountOf(id, place)?.isHarmlessGap) },
+          ]}
         >
           <b>{statement}</b>
           {#each places as place, index (place.partition)}
-            {@const { frame, partition, finding } = place}
+            {const { frame, partition, finding } = $derived(place)}
             {#if partition !== undefined}<p><b>{partition}</b></p>{/if}
             <p>{finding}</p>
             <p>{narrative.accountOf(id, place)?.account}</p>

@@ -61,7 +61,7 @@
     {:else if verdict?.move === 'neutral'}
       {t().stillOpen(verdict.reason)}
     {:else if verdict !== null}
-      {@const lead = verdict.needs === 'newAttempt' ? t().missedLead : t().setbackLead}
+      {const lead = $derived(verdict.needs === 'newAttempt' ? t().missedLead : t().setbackLead)}
       <b class="wrong">{lead}</b>{t().because(verdict.reason)}
     {/if}
   </span>

@@ -8,8 +8,8 @@
 
 <ol class="inline" aria-label={t().checklistLabel} aria-live="polite" data-testid="checklist">
   {#each parts as { label }, index (index)}
-    {@const isDone = index < done}
-    <li class:done={isDone} aria-atomic="true">
+    {const isDone = $derived(index < done)}
+    <li class={{ done: isDone }} aria-atomic="true">
       <span class="box" aria-hidden="true">{isDone ? '✓' : index + 1}</span>
       <span class="visually-hidden">{isDone ? t().partDone : t().partOpen}</span>
       {label}

@@ -14,7 +14,7 @@
   const { isRight, headline, correction, reason } = $derived(verdictText(question, answer));
 </script>
 
-<p class:right={isRight} data-testid="guess-verdict">
+<p class={{ right: isRight }} data-testid="guess-verdict">
   <b class="guess">{headline}</b>
   <!-- The feedback is about the guess, which it may call “that error”, so the answer must not come between them. -->
   <span lang={foreign(run.language)}>{reason}</span>

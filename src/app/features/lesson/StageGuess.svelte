@@ -79,12 +79,12 @@
     />
   {:else if gesture === 'leader' || gesture === 'isr'}
     {#each replicas as { brokerId, box } (brokerId)}
-      {@const isChosen = chosen.includes(brokerId)}
-      {@const words = tagOf(brokerId)}
+      {const isChosen = $derived(chosen.includes(brokerId))}
+      {const words = $derived(tagOf(brokerId))}
       {#if words !== null}
         <g
           role="presentation"
-          class:chosen={isChosen}
+          class={{ chosen: isChosen }}
           cursor="pointer"
           pointer-events={answer === null ? undefined : 'none'}
           data-testid={answer === null ? `guess-broker-${brokerId}` : 'ghost'}

@@ -28,7 +28,7 @@
   {#each group.entries as entry (entry.name)}
     <tbody>
       {#if entry.jmxName !== null}
-        {@const { jmxName } = entry}
+        {const jmxName = $derived(entry.jmxName)}
         <tr>
           <th scope="rowgroup" colspan={pinned === null ? 5 : 4}>
             <details>
@@ -56,7 +56,7 @@
         </tr>
       {/if}
       {#each entry.lines as line (line.label)}
-        <tr class:changed={line.change !== '' && !line.withClock}>
+        <tr class={{ changed: line.change !== '' && !line.withClock }}>
           <th scope="row">{line.label}</th><td>{line.was}</td><td>{line.now}</td><td>
             {line.change}
           </td><td>
@@ -64,7 +64,7 @@
             {:else if line.since === null}{t().start}
             {:else if line.since === index}{t().here}
             {:else if line.since !== undefined}
-              {@const { since } = line}
+              {const since = $derived(line.since)}
               <button
                 type="button"
                 class="text-button"

@@ -124,11 +124,11 @@
           }}
         >
           {#if isOpen(group)}<ChevronDown />{:else}<ChevronRight />{/if}
-          <span class:mono={group.isBeans} class="name" lang={group.isBeans ? 'en' : undefined}>
+          <span class={['name', { mono: group.isBeans }]} lang={group.isBeans ? 'en' : undefined}>
             {#each group.name.split(':') as part, place (place)}{place === 0 ? '' : ':'}<wbr
               />{part}{/each}
           </span>
-          <span class="count fine" class:some={group.changed > 0}>{said(group)}</span>
+          <span class={['count fine', { some: group.changed > 0 }]}>{said(group)}</span>
         </button>
       </h2>
       {#if isOpen(group)}

@@ -25,15 +25,12 @@
 </script>
 
 {#if target !== null && frame !== undefined}
-  {@const { selection, anchor } = target}
-  {@const { title, items } = menuOf(
-    selection,
-    frame.view,
-    frame.produceRequests.total,
-    frame.cluster,
+  {const { selection, anchor } = $derived(target)}
+  {const { title, items } = $derived(
+    menuOf(selection, frame.view, frame.produceRequests.total, frame.cluster),
   )}
-  {@const { x, y } = selection.kind === 'message' ? MESSAGE_CLEARANCE : CLEARANCE}
-  {@const inspect = selector.inspect.bind(null, selection)}
+  {const { x, y } = $derived(selection.kind === 'message' ? MESSAGE_CLEARANCE : CLEARANCE)}
+  {const inspect = $derived(selector.inspect.bind(null, selection))}
   <CommandMenu
     {title}
     items={[

@@ -9,7 +9,7 @@
 
 <div role="status">
   {#if origin !== null}
-    {@const { runId, frame, isLesson } = origin}
+    {const { runId, frame, isLesson } = $derived(origin)}
     <p data-testid="branch-notice">
       {isLesson ? t().branchOfLesson : t().branchOfRun}
       <button

@@ -132,11 +132,12 @@
         />
       {/if}
       {#each typedFields as field, index (field.name)}
-        {@const problem =
+        {const problem = $derived(
           result !== null && 'problem' in result && result.problem.field === field.name
             ? result.problem.reason
-            : null}
-        {@const { choices } = field}
+            : null,
+        )}
+        {const { choices } = $derived(field)}
         <label class="field">
           <span>{field.optional ? t().optionalField(field.label) : field.label}</span>
           {#if choices !== null}
@@ -165,7 +166,7 @@
               }}
             />
           {/if}
-          <small id={`hint-${field.name}`} class:error={problem !== null}>
+          <small id={`hint-${field.name}`} class={{ error: problem !== null }}>
             {problem ?? field.hint}
           </small>
         </label>

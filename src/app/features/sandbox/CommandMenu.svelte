@@ -202,13 +202,17 @@
   }}
 >
   {#each levels as list, level (level)}
-    {@const hasPreview = canPoint && list.some(({ action }) => action.kind === 'command')}
+    {const hasPreview = $derived(canPoint && list.some(({ action }) => action.kind === 'command'))}
     <div
       bind:this={panels[level]}
-      class="popup"
-      class:beside={beside && level === 0}
-      class:sheet={isSheet}
-      class:wide={!beside && list.some(({ description }) => description !== undefined)}
+      class={[
+        'popup',
+        {
+          beside: beside && level === 0,
+          sheet: isSheet,
+          wide: !beside && list.some(({ description }) => description !== undefined),
+        },
+      ]}
       data-testid={level === 0 ? 'menu' : 'submenu'}
       {@attach (panel: HTMLElement) => {
         if (level === 0) place(panel, anchor, beside, beside || isSheet ? NOTE_ROOM : 0);
@@ -231,15 +235,14 @@
         }}
       >
         {#each list as item, index (index)}
-          {@const opens = item.action.kind === 'submenu'}
-          {@const isActive = active?.level === level && active.index === index}
-          {@const id = `${menuId}-${level}-${index}`}
-          {@const { description, unavailable } = item}
+          {const opens = $derived(item.action.kind === 'submenu')}
+          {const isActive = $derived(active?.level === level && active.index === index)}
+          {const id = $derived(`${menuId}-${level}-${index}`)}
+          {const { description, unavailable } = $derived(item)}
           <button
             type="button"
-            class="item"
+            class={['item', { active: isActive || (opens && expanded === index) }]}
             role="menuitem"
-            class:active={isActive || (opens && expanded === index)}
             tabindex={isActive ? 0 : -1}
             aria-label={item.spoken}
             aria-labelledby={item.spoken === undefined ? id : undefined}

@@ -18,7 +18,7 @@
 
 <button
   type="button"
-  class:quiet={isQuiet}
+  class={{ quiet: isQuiet }}
   aria-label={isNamedByTitle ? title : undefined}
   aria-haspopup="menu"
   aria-expanded={anchor !== null}

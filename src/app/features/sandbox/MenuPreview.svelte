@@ -39,7 +39,7 @@
   }
 </script>
 
-<div class="preview" class:branches={!commands.continues}>
+<div class={['preview', { branches: !commands.continues }]}>
   <div
     aria-live="polite"
     aria-atomic="true"

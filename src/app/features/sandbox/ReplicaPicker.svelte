@@ -46,7 +46,7 @@
     </label>
   {/each}
 </fieldset>
-<p role="status" class:error={target.length === 0} data-testid="replica-moves">
+<p role="status" class={{ error: target.length === 0 }} data-testid="replica-moves">
   {#if target.length === 0}{t().pickABroker}{:else if moves.length === 0}{t()
       .keepsReplicas}{:else}{paragraph(moves)}{/if}
 </p>

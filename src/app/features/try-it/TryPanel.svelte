@@ -81,8 +81,7 @@
 <svelte:window onbeforeprint={discovery.showAll} />
 
 <section
-  class="try-it"
-  class:compact={isCompact}
+  class={['try-it', { compact: isCompact }]}
   aria-labelledby="{id}-question"
   data-testid="try-it"
   data-complete={chart?.isComplete}
@@ -109,8 +108,7 @@
     {/if}
   </p>
   <div
-    class="chart"
-    class:outdated={controls.isLate}
+    class={['chart', { outdated: controls.isLate }]}
     {@attach observeSize((next) => {
       // A hidden chart has no room for its margins.
       if (next.height > 0) size = next;
@@ -155,7 +153,7 @@
     <div class="switch">
       <span aria-hidden="true">
         <bdi>{second.label}</bdi>
-        <span class="others" class:unseen={layout.others === ''}>
+        <span class={['others', { unseen: layout.others === '' }]}>
           {second.options
             .flatMap((other) => (other.value === option ? [] : [isolate(other.name)]))
             .join(', ')}

@@ -24,7 +24,7 @@
 </script>
 
 {#each lines as line, index (index)}
-  {@const previous = lines[index - 1]}
+  {const previous = $derived(lines[index - 1])}
   {#if previous === undefined || placeOf(previous) !== placeOf(line)}
     <p><b>{placeOf(line)}</b></p>
   {/if}

@@ -131,7 +131,7 @@
       </dl>
     {/if}
     {#if answer.cause !== null}
-      {@const { frame: cause, sentence } = answer.cause}
+      {const { frame: cause, sentence } = $derived(answer.cause)}
       <button
         type="button"
         class="cause"

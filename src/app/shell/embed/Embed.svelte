@@ -204,11 +204,13 @@
 />
 
 <main
-  class:beside
-  class:projected={isProjected}
-  class:resizes={given.resizes}
-  class:staged={embedding.has('stage')}
-  class:below={embedding.has('panel') && !beside}
+  class={{
+    beside,
+    projected: isProjected,
+    resizes: given.resizes,
+    staged: embedding.has('stage'),
+    below: embedding.has('panel') && !beside,
+  }}
   aria-label={t().embeddedScenario}
   data-idle={idle ? 'true' : undefined}
   data-testid="embed"
@@ -260,7 +262,7 @@
           {/if}
         </section>
         {#if run.tryIt !== null}
-          {@const { tryIt } = run}
+          {const tryIt = $derived(run.tryIt)}
           <div class="try">
             <ChunkOutlet chunk={tryPanel}>
               {#snippet children({ default: TryPanel })}<TryPanel {tryIt} isCompact />{/snippet}

@@ -104,8 +104,8 @@
     {/each}
     {#each asks ? run.questions : [] as question (question.commandNumber)}
       <div class="ruler" aria-hidden="true"><Question {run} {question} hasStage /></div>
-      {@const step = run.steps.find(({ frame }) => frame === question.answeredAt)}
-      {@const { headline, explanation } = captionText(step?.text ?? '')}
+      {const step = $derived(run.steps.find(({ frame }) => frame === question.answeredAt))}
+      {const { headline, explanation } = $derived(captionText(step?.text ?? ''))}
       {#each question.choices as { answer }, choice (choice)}
         <div class="ruler" aria-hidden="true">
           <GuessVerdict {run} {question} {answer} />

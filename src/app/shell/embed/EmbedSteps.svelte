@@ -49,7 +49,7 @@
   <button
     type="button"
     id="next-button"
-    class:primary={hasStepsLeft || isTryItNext}
+    class={{ primary: hasStepsLeft || isTryItNext }}
     aria-disabled={!hasStepsLeft && !isTryItNext}
     onclick={next}
   >

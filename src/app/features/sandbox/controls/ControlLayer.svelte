@@ -145,8 +145,7 @@
 <!-- The handler only brings a tooltip back. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div
-  class="controls"
-  class:quiet={isQuiet}
+  class={['controls', { quiet: isQuiet }]}
   data-testid="controls"
   style:--side="{side * scale}px"
   style:--gap="{CONTROL.gap * scale}px"
@@ -155,7 +154,7 @@
   onpointerout={() => (isQuiet = false)}
 >
   {#each places as place (place.key)}
-    {@const { key, isFree } = place}
+    {const { key, isFree } = $derived(place)}
     {#if isFree || key === controls.opened || key === pointedThing}
       <div
         class={['thing', key.split(' ')[0], !isFree && 'popup']}

@@ -101,8 +101,7 @@
 </script>
 
 <section
-  class:in-top-bar={isInTopBar}
-  class:hinting={hinted !== null && demonstration.goal === null}
+  class={{ 'in-top-bar': isInTopBar, hinting: hinted !== null && demonstration.goal === null }}
   aria-label={t().goals}
   data-testid="goals"
   tabindex="-1"
@@ -112,7 +111,7 @@
     <div class="chips" {@attach observeSize((size) => ({ width } = size))}>
       {#if !isInTopBar}<b>{isDone ? t().allMet : t().canYou}</b>{/if}
       {#each chips as goal (goal)}
-        {@const isMet = met.includes(goal)}
+        {const isMet = $derived(met.includes(goal))}
         <button
           type="button"
           class={[
@@ -144,7 +143,7 @@
     </div>
     {@render children?.()}
   {:else}
-    {@const goal = hinted}
+    {const goal = $derived(hinted)}
     <p data-testid="goal-hint" tabindex="-1" {@attach showHint}>
       <b>{t()[goal]}</b>
       {#if !isInTopBar || demonstration.goal === null}

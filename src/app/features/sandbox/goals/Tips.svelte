@@ -52,6 +52,6 @@
 <svelte:document onpointerup={() => (shown = null)} />
 
 {#if shown !== null}
-  {@const tip = shown}
+  {const tip = $derived(shown)}
   <Callout find={() => find(tip)} text={t()[`${tip}Tip`]} onclose={() => (shown = null)} />
 {/if}

@@ -17,8 +17,8 @@
 
 <p class="fine">{t().clientSettingsNote}</p>
 {#each Object.keys(typed) as name (name)}
-  {@const isWrong = problem?.setting === name}
-  {@const warning = warnings[name] ?? null}
+  {const isWrong = $derived(problem?.setting === name)}
+  {const warning = $derived(warnings[name] ?? null)}
   <label>
     <span><BreakableName text={name} /></span>
     <input
