@@ -53,8 +53,10 @@ export async function renderSite(
     assets.set(names.stylesheet, css).set(names.pageScript, script);
     onpart({ ...names, pages: [], charts: {}, files: assets, progress: 0 });
     const program = join(folder, 'site.worker.mjs');
+    // The page's modules read their preferences, and Node warns of each process that touches its localStorage.
+    const execArgv = [...process.execArgv, '--no-experimental-webstorage'];
     while (children.length < Math.min(PROCESSES_MAX, availableParallelism()))
-      children.push(fork(program, { serialization: 'advanced' }));
+      children.push(fork(program, { execArgv, serialization: 'advanced' }));
     await runJobs(children, ({ pages, charts, previews }, progress) => {
       const files = new Map(Object.entries(previews).map(([path, svg]) => [path, paint(svg)]));
       onpart({ ...names, pages, charts, files, progress });
