@@ -25,10 +25,13 @@ export function containerOf(format: VideoFormat, sink: Sink): media.Output {
     },
   });
   const mp4 = new media.Mp4OutputFormat({ fastStart: sink.isInMemory ? 'in-memory' : false });
-  return new media.Output({
+  const output = new media.Output({
     format: format === 'mp4' ? mp4 : new media.WebMOutputFormat(),
     target: new media.StreamTarget(stream, { chunked: true, chunkSize: 2 ** 20 }),
   });
+  // Without the time of its creation, the same video has the same bytes.
+  output.setMetadataTags({ creationTime: null });
+  return output;
 }
 
 /** A WebM or an MP4. Throws if the browser has no encoder for it. */
