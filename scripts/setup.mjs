@@ -30,11 +30,11 @@ try {
 
 function checkNode() {
   const { engines } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
-  const lowest = parseInt(engines.node.replace('>=', ''));
-  if (parseInt(process.versions.node) >= lowest) return;
+  const lowest = engines.node.replace('>=', '');
+  if (process.versions.node.localeCompare(lowest, 'en', { numeric: true }) >= 0) return;
   fail(
     `Node ${process.versions.node} is not supported. isrscope needs Node ${lowest} or later.`,
-    `Install it from https://nodejs.org, or run \`nvm install ${lowest}\`, and try again.`,
+    `Install it from https://nodejs.org, or run \`nvm install ${parseInt(lowest)}\`, and try again.`,
   );
 }
 

@@ -21,8 +21,8 @@ test('every dependency accepts every version of Node that isrscope accepts', () 
   expect(ranges.filter((one) => !semver.subset(range, one))).toEqual([]);
 });
 
-test('set-up rejects Node 24 before it installs anything, and names the supported versions', () => {
-  const pretend = `Object.defineProperty(process.versions, 'node', { value: '24.11.0' })`;
+test('set-up rejects Node 26.2 before it installs anything, and names the supported versions', () => {
+  const pretend = `Object.defineProperty(process.versions, 'node', { value: '26.2.0' })`;
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     ['--import', `data:text/javascript,${pretend}`, 'scripts/setup.mjs'],
@@ -30,5 +30,5 @@ test('set-up rejects Node 24 before it installs anything, and names the supporte
   );
   expect(status).toBe(1);
   expect(stdout).toBe('');
-  expect(stderr).toMatch(/Node 24\.11\.0 is not supported.*26 or later/);
+  expect(stderr).toMatch(/Node 26\.2\.0 is not supported.*26\.\d+\.\d+ or later/);
 });
