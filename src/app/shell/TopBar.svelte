@@ -63,13 +63,16 @@
       <a class="title" href={back.href}><ChevronLeft /> {t().backTo(back.title)}</a>
     {:else if run !== null && compact.current}
       <!-- The side column's head is out of sight. -->
-      <h1 class:visually-hidden={inSandbox} data-testid="title">{run.title}</h1>
-      {#if inSandbox && parts !== null}<parts.Scoreboard />
-      {:else if run.modelId === 'minikafka'}<span class="badge">{run.modelTitle}</span>{/if}
+      <h1 class={{ 'visually-hidden': inSandbox }} data-testid="title">{run.title}</h1>
+      {#if inSandbox && parts !== null}
+        <parts.Scoreboard />
+      {:else if run.modelId === 'minikafka'}
+        <span class="badge">{run.modelTitle}</span>
+      {/if}
     {/if}
   </div>
   {#if run !== null && (run.undo ?? run.redo) !== null}
-    {@const name = run.undo === null ? t().undo : t().undoCommand(run.undo)}
+    {const name = $derived(run.undo === null ? t().undo : t().undoCommand(run.undo))}
     <button
       type="button"
       class="quiet"

@@ -53,7 +53,7 @@
   onkeydowncapture={closeOnEscape}
 />
 
-<div class="clock" class:thin bind:this={root}>
+<div class={['clock', { thin }]} bind:this={root}>
   <p>
     <span class="time" data-testid="clock">{time}</span>
     <span data-testid="pace">{rate === 1 ? status : `${rate}× ${status}`}</span>

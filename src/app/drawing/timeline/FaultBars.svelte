@@ -79,15 +79,15 @@
 </script>
 
 {#snippet handle(bar: FaultBar, grip: Grip)}
-  {@const ms = grip === 'end' ? (bar.toMs ?? endMs) : bar.fromMs}
+  {const ms = $derived(grip === 'end' ? (bar.toMs ?? endMs) : bar.fromMs)}
   <div
     class="grip {grip}"
     role="slider"
     tabindex={grip === 'start' ? -1 : 0}
     title="{t().described(bar.label, spanText(bar))} {t().pointerHint}"
-    aria-label={grip === 'whole'
-      ? bar.label
-      : (grip === 'end' ? t().repairOf : t().startOf)(bar.label)}
+    aria-label={
+      grip === 'whole' ? bar.label : (grip === 'end' ? t().repairOf : t().startOf)(bar.label)
+    }
     aria-describedby={id}
     aria-valuemin={0}
     aria-valuemax={seconds(Math.max(ms, endMs))}
@@ -119,8 +119,8 @@
   style:height="{(Math.max(0, ...rows) + 1) * PITCH}px"
 >
   {#each placed as { bar: drawn, row, from, to, left, right, labelAt, labelRoom }, index (index)}
-    {@const { label, fromFrame, toFrame } = bars[index] ?? drawn}
-    {@const bar = { ...drawn, label }}
+    {const { label, fromFrame, toFrame } = $derived(bars[index] ?? drawn)}
+    {const bar = $derived({ ...drawn, label })}
     <div
       class="fault"
       data-testid="fault-bar"
@@ -131,9 +131,13 @@
       style:top="{row * PITCH}px"
     >
       <div
-        class="bar"
-        class:open={bar.toMs === null || !isShown(bar.toFrame ?? Infinity)}
-        class:begun={!isShown(bar.fromFrame)}
+        class={[
+          'bar',
+          {
+            open: bar.toMs === null || !isShown(bar.toFrame ?? Infinity),
+            begun: !isShown(bar.fromFrame),
+          },
+        ]}
         style:left="{from - left}px"
         style:width="{to - from}px"
       ></div>
@@ -150,7 +154,7 @@
   <span {id} hidden>{t().keyHint}</span>
 </div>
 {#if editor.inForm !== null}
-  {@const bar = editor.inForm}
+  {const bar = $derived(editor.inForm)}
   <FaultDialog
     {bar}
     onchange={(span) => {

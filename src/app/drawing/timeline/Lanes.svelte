@@ -34,13 +34,14 @@
 </script>
 
 {#each lanes as lane (lane.broker)}
-  {@const name = lane.broker === null ? t().underReplicatedRow : t().brokerRow(lane.broker)}
-  <div class="lane" class:dense={lanes.length > 3}>
+  {const name = $derived(
+    lane.broker === null ? t().underReplicatedRow : t().brokerRow(lane.broker),
+  )}
+  <div class={['lane', { dense: lanes.length > 3 }]}>
     <span class="name" aria-hidden="true">{name}</span>
     {#each barsOf(lane) as { from, left, width, label, words, colour, isBroken } (from)}
       <div
-        class="period"
-        class:broken={isBroken}
+        class={['period', { broken: isBroken }]}
         role="img"
         aria-label={t().laneDescription(name, from, words[0])}
         style:left="{left}px"

@@ -42,7 +42,7 @@
 {#snippet fold()}
   <button
     type="button"
-    class:quiet={!thin}
+    class={{ quiet: !thin }}
     aria-label={t().lanesButton}
     title={t().lanesButton}
     aria-expanded={hasLanes}
@@ -55,16 +55,14 @@
 
 {#snippet clock()}
   <Clock {thin}>
-    {@const PlaybackMenu = menuChunk.load().module?.default}
+    {const PlaybackMenu = $derived(menuChunk.load().module?.default)}
     {#if PlaybackMenu !== undefined}<PlaybackMenu />{/if}
     {#if thin}{@render fold()}{/if}
   </Clock>
 {/snippet}
 
 <div
-  class="timeline"
-  class:thin
-  class:unfolded={hasLanes}
+  class={['timeline', { thin, unfolded: hasLanes }]}
   data-timeline
   role="group"
   aria-label={t().controlsName}

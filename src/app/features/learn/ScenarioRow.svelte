@@ -55,7 +55,7 @@
   </span>
 </a>
 {#if counterpart !== undefined}
-  {@const run = { runId: entry.id, scenarioId: entry.id, kind: 'scenario' as const }}
+  {const run = $derived({ runId: entry.id, scenarioId: entry.id, kind: 'scenario' as const })}
   <a class="comparison" href={comparisonHash(run, counterpart)}>{t().sideBySide}</a>
 {/if}
 

@@ -10,7 +10,7 @@
   <ul class="bare" data-testid="named-metrics">
     {#each tiles as tile (tile.name)}
       <li title={tileOwner(tile)}>
-        <span class:broker={tile.broker !== null} role="img" aria-label={tileOwner(tile)}>
+        <span class={{ broker: tile.broker !== null }} role="img" aria-label={tileOwner(tile)}>
           {tile.broker}
         </span>
         <span class="name" lang="en">{tile.name}</span>

@@ -91,14 +91,14 @@
     {#if changes.length === 0}
       {step === null ? t().noChangeInFrame : t().noChangeInStep}
     {:else}
-      {#if step?.before}{t().stepChangesLabel(step.before.index)}{:else}{beans === 0
-          ? t().modelChangesLabel
-          : t().frameChangesLabel}{/if}
+      {#if step?.before}
+        {t().stepChangesLabel(step.before.index)}
+      {:else}
+        {beans === 0 ? t().modelChangesLabel : t().frameChangesLabel}
+      {/if}
       {#each changes.slice(0, MOST) as { name, was, now }, place (name)}
-        {place === 0 ? '' : t().newsSeparator}{name} <b>{was} → {now}</b>{/each}{changes.length >
-      MOST
-        ? t().moreChanges(changes.length - MOST)
-        : t().newsEnd}
+        {place === 0 ? '' : t().newsSeparator}{name} <b>{was} → {now}</b>
+      {/each}{changes.length > MOST ? t().moreChanges(changes.length - MOST) : t().newsEnd}
     {/if}
   </p>
   {#if hasBeans}
@@ -118,11 +118,12 @@
           }}
         >
           {#if isOpen(group)}<ChevronDown />{:else}<ChevronRight />{/if}
-          <span class:mono={group.isBeans} class="name" lang={group.isBeans ? 'en' : undefined}>
-            {#each group.name.split(':') as part, place (place)}{place === 0 ? '' : ':'}<wbr
-              />{part}{/each}
+          <span class={['name', { mono: group.isBeans }]} lang={group.isBeans ? 'en' : undefined}>
+            {#each group.name.split(':') as part, place (place)}
+              {place === 0 ? '' : ':'}<wbr />{part}
+            {/each}
           </span>
-          <span class="count fine" class:some={group.changed > 0}>{said(group)}</span>
+          <span class={['count fine', { some: group.changed > 0 }]}>{said(group)}</span>
         </button>
       </h3>
       {#if isOpen(group)}

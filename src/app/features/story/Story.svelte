@@ -137,7 +137,7 @@
 
 <!-- The handler only takes keys that come from the lines' buttons. -->
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<ol class:folded={isFolded} data-testid="story" onkeydown={moveFocus}>
+<ol class={{ folded: isFolded }} data-testid="story" onkeydown={moveFocus}>
   {#each past as line, at (keyOf(line))}
     <StoryRow {...rowOf(line, true)} isTabStop={at === past.length - 1} />
   {/each}
@@ -152,9 +152,13 @@
       {@attach keepFocus}
     >
       <PlayedVerdict {run} isHidden={entry !== undefined} />
-      {#if entry !== undefined}{@render entry.body()}
-      {:else if prompts.current !== null}<Prediction {run} />
-      {:else}<StepCaption {run} />{/if}
+      {#if entry !== undefined}
+        {@render entry.body()}
+      {:else if prompts.current !== null}
+        <Prediction {run} />
+      {:else}
+        <StepCaption {run} />
+      {/if}
     </section>
   </li>
   {#each named as line, at (keyOf(line))}

@@ -13,7 +13,7 @@
 </script>
 
 {#if headline !== ''}
-  <h2 class:long={headline.length > LONG_HEADLINE}>
+  <h2 class={{ long: headline.length > LONG_HEADLINE }}>
     {#if lead !== undefined}<span class="kicker" style:color="var(--{tone})">{lead}</span>{/if}
     {headline}
   </h2>

@@ -92,9 +92,7 @@
 <svelte:window onbeforeprint={discovery.showAll} />
 
 <section
-  class="try-it"
-  class:compact={isCompact}
-  class:brief={isBrief}
+  class={['try-it', { compact: isCompact, brief: isBrief }]}
   aria-labelledby="{id}-question"
   data-testid="try-it"
   data-complete={chart?.isComplete}
@@ -107,7 +105,8 @@
   </h2>
   <p class="key">
     <span>{outcome.label}</span>
-    {#if chart?.isComplete !== true}<span role="status">{t().computing}</span>
+    {#if chart?.isComplete !== true}
+      <span role="status">{t().computing}</span>
     {:else if !discovery.isWhole && !hidesResult}
       <button
         type="button"
@@ -121,8 +120,7 @@
     {/if}
   </p>
   <div
-    class="chart"
-    class:outdated={controls.isLate}
+    class={['chart', { outdated: controls.isLate }]}
     {@attach observeSize((next) => {
       // A hidden chart has no room for its margins.
       if (next.height > 0) size = next;
@@ -167,7 +165,7 @@
     <div class="switch">
       <span aria-hidden="true">
         <bdi>{second.label}</bdi>
-        <span class="others" class:unseen={layout.others === ''}>
+        <span class={['others', { unseen: layout.others === '' }]}>
           {second.options
             .flatMap((other) => (other.value === option ? [] : [isolate(other.name)]))
             .join(', ')}

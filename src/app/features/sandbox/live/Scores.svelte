@@ -82,7 +82,9 @@
   {#each scores as score (score.kind)}
     <!-- A debrief's cause can lead to a moment before the count rose. -->
     {#if score.amount > 0 || debriefing.shown !== null}
-      {@const tone = score.kind === 'lost' || score.kind === 'failed' ? 'tone-bad' : 'tone-warn'}
+      {const tone = $derived(
+        score.kind === 'lost' || score.kind === 'failed' ? 'tone-bad' : 'tone-warn',
+      )}
       <button
         type="button"
         class={['score', score.amount > 0 && tone]}

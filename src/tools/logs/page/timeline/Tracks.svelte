@@ -44,8 +44,7 @@
     <div class="needle" style:height="{layout.ticksTop + 2}px"></div>
   </div>
   <div
-    class="slider"
-    class:over-mark={hovered?.isMark}
+    class={['slider', { 'over-mark': hovered?.isMark }]}
     role="slider"
     tabindex="0"
     aria-label={t().sliderName}
@@ -65,7 +64,7 @@
     })}
   ></div>
   {#if mouse !== null && hovered !== null}
-    {@const x = mouse.x + layout.left}
+    {const x = $derived(mouse.x + layout.left)}
     <p
       class="tooltip"
       data-testid="timeline-tooltip"
