@@ -170,8 +170,8 @@ test('small screens cut nothing off, and their targets are large enough', async 
         () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
       );
       expect(overflow, `at ${viewport.width}`).toBeLessThanOrEqual(0);
-      await simulator.caption.getByRole('button', { name: 'Next' }).scrollIntoViewIfNeeded();
-      await expect(simulator.caption.getByRole('button', { name: 'Next' })).toBeInViewport();
+      await simulator.stepButton('Next').scrollIntoViewIfNeeded();
+      await expect(simulator.stepButton('Next')).toBeInViewport();
     }
   });
 

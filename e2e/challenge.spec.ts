@@ -7,7 +7,7 @@ test('a checklist, a verdict and its solution fit the caption together', async (
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/kafka/deposed-leader-is-fenced/0');
   await simulator.press('End');
-  const choose = (name: string) => simulator.caption.getByRole('button', { name }).click();
+  const choose = (name: string) => simulator.stepButton(name).click();
   await choose('Try it');
   await choose('Next');
   await choose('Try the challenge');

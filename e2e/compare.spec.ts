@@ -135,7 +135,7 @@ test('a comparison opens from a run and from the chapter', async ({ simulator, p
       mimeType: 'application/json',
       buffer: Buffer.from(JSON.stringify(run)),
     });
-    await page.getByRole('button', { name: 'Settings', exact: true }).click();
+    await page.getByRole('button', { name: 'Change', exact: true }).click();
     await page.getByRole('menuitem', { name: 'What if…' }).click();
     await page.getByRole('menuitem', { name: 'acks=1', exact: true }).click();
     const { sides, caption } = partsOf(page);

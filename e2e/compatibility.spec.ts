@@ -271,7 +271,7 @@ test.describe('11978bbb', () => {
     ]);
 
     await simulator.open(playlist.address);
-    await page.getByRole('button', { name: 'Export…' }).click();
+    await simulator.more('Export…');
     await openHandout(page);
     const slides = page.locator('article').getByTestId('slide');
     await expect(slides.getByAltText(playlist.slide.alt)).toHaveJSProperty(

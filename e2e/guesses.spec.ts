@@ -55,7 +55,7 @@ for (const [width, height] of [
     test(`no choice of ${id} is clipped at ${width}x${height}`, async ({ simulator, page }) => {
       await page.setViewportSize({ width, height });
       const choices = simulator.caption.locator('.choices button');
-      const end = simulator.caption.getByRole('button', { name: /^Try it/ });
+      const end = simulator.stepButton('Try it');
 
       await simulator.open(`#/kafka/${id}/0`);
       let questions = 0;
@@ -63,7 +63,7 @@ for (const [width, height] of [
         const offered = await choices.all();
         for (const choice of offered) await expect.soft(choice, id).toBeInViewport({ ratio: 0.99 });
         if (offered.length > 0) questions += 1;
-        await (offered[0] ?? simulator.caption.getByRole('button', { name: /^Next/ })).click();
+        await (offered[0] ?? simulator.stepButton('Next')).click();
         await simulator.idle();
       }
       expect(questions, id).toBeGreaterThan(0);
@@ -148,7 +148,7 @@ test('a phone shows the end of a caption with code or with the notice of a loss 
 test('a guess makes way for the error that answers it @rest', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/minikafka/two-ways-acks-all-fails/4');
-  await simulator.caption.getByRole('button', { name: /^Next/ }).click();
+  await simulator.stepButton('Next').click();
   await simulator.caption.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.getByTestId('ghost')).toContainText('✗');
   await expect(page.getByTestId('isr-label')).toContainText('ISR: {1}');

@@ -35,7 +35,7 @@ test('the language is chosen by the menu, a reference page or the URL', async ({
   await test.step('the URL can select the language', async () => {
     await simulator.open('?lang=zh#/kafka/slow-follower/38');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-    await expect(simulator.caption.getByRole('button', { name: '下一步' })).toBeVisible();
+    await expect(simulator.stepButton('下一步')).toBeVisible();
     expect(await simulator.frame()).toBe(38);
   });
 });

@@ -71,7 +71,7 @@ test('the legend does not call a link disconnected that works one way @rest', as
 
 test('the buttons stay in the corner that the stage keeps free', async ({ simulator, page }) => {
   await simulator.open(LESSON);
-  await page.getByRole('button', { name: 'Internals' }).click();
+  await simulator.showDetail('Internals');
   const stage = await simulator.stage.boundingBox();
   const button = await page.getByRole('button', { name: 'Legend' }).boundingBox();
   if (stage === null || button === null) throw new Error('The stage is not shown');

@@ -25,7 +25,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await expect(simulator.caption).toContainText('is committed');
   await crash(simulator, 1);
   await expect(simulator.caption).toContainText('The high watermark has stalled');
-  await simulator.caption.getByRole('button', { name: /^Continue/ }).click();
+  await simulator.stepButton('Continue').click();
   await expect(simulator.caption).toContainText('is elected leader');
   await simulator.more('Turn into a lesson');
   await expect(editor.getByRole('button', { name: /crashes/ })).toBeVisible();
@@ -54,7 +54,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   const link = await sharedLink(page);
 
   const learner = new SimulatorPage(await browser.newPage());
-  const choose = (name: string) => learner.caption.getByRole('button', { name }).click();
+  const choose = (name: string) => learner.stepButton(name).click();
   const conclusion = learner.page.getByTestId('conclusion');
   await learner.page.goto(link);
   await learner.idle();
@@ -135,7 +135,7 @@ test('dragging the playhead through a lesson does not finish it @rest', async ({
   await page.mouse.down();
   await page.mouse.move(x + width + 20, y + height / 2, { steps: 100 });
   await page.mouse.up();
-  await expect(simulator.caption.getByRole('button', { name: 'Try it' })).toBeVisible();
+  await expect(simulator.stepButton('Try it')).toBeVisible();
   await simulator.open('#/recap');
   await expect(page.getByTestId('recap-lessons').locator('> *').nth(1)).toContainText(
     'Not finished',

@@ -64,7 +64,7 @@ test('the presenter window names the step and previews the next caption', async 
       'aria-valuetext',
       /after step Three brokers in the ISR/,
     );
-    await simulator.tab('Notes');
+    await simulator.tab('Story');
     await expect(page.getByTestId('notes').locator('[aria-current="step"]')).toContainText(
       'Three brokers in the ISR',
     );

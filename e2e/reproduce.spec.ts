@@ -37,7 +37,7 @@ test('the example plays, and is reproduced in the sandbox, where an event shows 
   expect(
     await violationsInBothThemes(page, { within: '[data-testid="reproduction-notice"]' }),
   ).toEqual([]);
-  await page.getByRole('button', { name: 'Settings', exact: true }).click();
+  await page.getByRole('button', { name: 'Change', exact: true }).click();
   await expect(page.getByRole('menuitem', { name: 'What if…' })).toBeVisible();
   await page.keyboard.press('Escape');
 

@@ -70,7 +70,7 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
   await test.step('on a phone a branch has its list of runs in the row, and nothing scrolls sideways', async () => {
     await simulator.open('#/minikafka/shrink-recover-fence/4');
     await simulator.press('b');
-    const runs = page.getByLabel('Branches of this run');
+    const runs = page.getByLabel(/^Branches/);
     await runs.focus();
     await expect(runs).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
@@ -162,8 +162,8 @@ for (const width of [1366, 390]) {
     await simulator.press('Home');
     const before = await boxOf(simulator.stage);
     await simulator.press('b');
-    if (width === 390) await page.getByLabel('Branches of this run').focus();
-    await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
+    if (width === 390) await page.getByLabel(/^Branches/).focus();
+    await expect(page.getByLabel(/^Branches/)).toBeInViewport({ ratio: 1 });
     expect(await boxOf(simulator.stage)).toEqual(before);
   });
 }

@@ -62,7 +62,12 @@ export class SimulatorPage {
     return this.why.locator('h2').or(this.page.getByTestId('spoken-sentence')).first();
   }
 
-  /** The caption with its buttons, and with a question or an exercise if there is one. */
+  /** Back or Next, by the start of what it says. */
+  stepButton(name: string): Locator {
+    return this.page.getByTestId('step-buttons').getByRole('button', { name });
+  }
+
+  /** The story's current entry, such as a step's caption or a question. */
   get caption(): Locator {
     return this.page.getByTestId('caption');
   }
@@ -110,7 +115,8 @@ export class SimulatorPage {
 
   /** Shows a panel of the inspector, which it opens first if necessary. */
   async tab(name: string): Promise<void> {
-    if (!(await this.inspector.isVisible())) await this.page.locator('#why-button').click();
+    const unfold = this.page.locator('#sheet-button[aria-expanded="false"]');
+    if (await unfold.isVisible()) await unfold.click();
     await this.page.getByRole('tab', { name: TAB_OF[name] ?? name }).click();
     if (name in TAB_OF) {
       const summary = this.inspector.locator('summary', { hasText: name });
@@ -165,9 +171,7 @@ export class SimulatorPage {
   }
 
   async showDetail(level: 'Basic' | 'Internals'): Promise<void> {
-    const pressed = level === 'Basic';
-    await this.page.getByRole('button', { name: 'Internals', exact: true, pressed }).click();
-    await this.idle();
+    await this.more(level === 'Basic' ? 'Hide the internals' : 'Show the internals');
   }
 
   /** Gives a command through its form; `fields` by label. */

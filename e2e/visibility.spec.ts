@@ -30,7 +30,7 @@ for (const height of [664, 844]) {
     expect(stage.top).toBeGreaterThan(0);
     const asked = await simulator.frame();
     await choice.click();
-    await simulator.caption.getByRole('button', { name: 'Next' }).click();
+    await simulator.stepButton('Next').click();
     await expect.poll(() => simulator.frame()).toBeGreaterThan(asked);
     expect(await boxOf(simulator.stage)).toEqual(stage);
     await expect(simulator.captionText).toBeInViewport();
@@ -63,7 +63,7 @@ test('on a phone nothing covers the stage or leaves the screen', async ({ simula
     await simulator.tab('Events');
     await expect(simulator.inspector).toBeInViewport({ ratio: 1 });
     await expect(simulator.stage).toBeInViewport({ ratio: 0.7 });
-    await expect(simulator.caption.getByRole('button', { name: 'Next' })).toBeInViewport({
+    await expect(simulator.stepButton('Next')).toBeInViewport({
       ratio: 1,
     });
     expect(await violations(page)).toEqual([]);
@@ -107,7 +107,7 @@ test('bars and messages leave the stage and the branches in view', async ({ simu
       await simulator.press('b');
       await expect(simulator.title).toContainText(`Branch ${number}`);
     }
-    await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByLabel(/^Branches/)).toBeInViewport({ ratio: 1 });
     const controls = page.getByTestId('controls').getByRole('button');
     await expect(controls).not.toHaveCount(0);
     for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
@@ -132,7 +132,7 @@ test('bars and messages leave the stage and the branches in view', async ({ simu
     const message = page.locator('[role="status"][data-testid="message"]');
     await message.getByText('Started a branch').click();
     await expect(message).not.toBeEmpty();
-    await simulator.tab('Notes');
+    await simulator.tab('Story');
     await expect(message).toBeEmpty();
   });
 });
@@ -167,7 +167,7 @@ test('long texts fit the top bar and the inspector', async ({ simulator, page })
 
   await test.step('the notes keep the current step in view', async () => {
     await simulator.open('#/kafka/frozen-leader/0');
-    await simulator.tab('Notes');
+    await simulator.tab('Story');
     await simulator.press('End');
     await expect(page.getByTestId('notes').locator('[aria-current]')).toBeInViewport();
   });

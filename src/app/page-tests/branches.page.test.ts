@@ -1,34 +1,6 @@
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import {
-  button,
-  byRole,
-  cancelDialog,
-  click,
-  command,
-  commandForm,
-  dialog,
-  expectAbsent,
-  expectSentence,
-  expectText,
-  field,
-  fill,
-  find,
-  frame,
-  idle,
-  leaveLearn,
-  openLearn,
-  link,
-  load,
-  open,
-  press,
-  reload,
-  savedFile,
-  sentence,
-  tab,
-  textOf,
-  upload,
-} from '../testing/user';
+import { button, byRole, cancelDialog, click, command, commandForm, dialog, expectAbsent, expectSentence, expectText, field, fill, find, frame, idle, leaveLearn, link, load, open, openLearn, press, reload, savedFile, sentence, tab, textOf, upload } from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const START = 'Start a run with these settings';
@@ -63,14 +35,14 @@ test('a command at the end of a branch continues it, and the open run can be del
 
 test('branch controls appear with the first branch and switch between the runs', async () => {
   await open('#/kafka/frozen-leader/25');
-  expect(screen.queryByLabelText('Branches of this run')).toBeNull();
+  expect(screen.queryByLabelText(/^Branches/)).toBeNull();
   await press('b');
   await expectText('title', 'Branch 1');
   const original = await button(/^Open “Original run”/);
   const divergesAfter = Number(/\d+$/.exec(original.getAttribute('aria-label') ?? '')?.[0]);
   await click(original);
   expect(textOf(await find('title'))).not.toContain('Branch 1');
-  const list = await field('Branches of this run');
+  const list = await field(/^Branches/);
   await fill(list, textOf(list.querySelectorAll('option')[1]));
   await expectText('title', 'Branch 1');
   expect(frame()).toBe(divergesAfter);

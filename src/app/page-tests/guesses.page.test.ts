@@ -1,17 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  all,
-  button,
-  byRole,
-  click,
-  expectAbsent,
-  expectText,
-  find,
-  frame,
-  open,
-  press,
-  textOf,
-} from '../testing/user';
+import { all, button, byRole, click, expectAbsent, expectText, find, frame, open, press, tab, textOf } from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const next = () => click(button(/^Next/, 'step-buttons'));
@@ -94,7 +82,7 @@ test('a leader is picked in the cluster view too', async () => {
 
 test('Why explains the rejection in lesson 7, and not the repair that let the request through', async () => {
   await open('#/kafka/deposed-leader-is-fenced/fenced');
-  await click(button('Why?', 'caption'));
+  await tab('Why');
   await expectText('why', /leader epoch/i);
 });
 

@@ -4,26 +4,7 @@ import { defined } from '#core/testing/defined';
 import { PROGRESS_KEY, SOLVED_KEY } from '../ui/saved-work/keys';
 import { fieldsOf } from '../ui/saved-work/parse';
 import { savedWork } from '../ui/saved-work/store.svelte';
-import {
-  act,
-  all,
-  button,
-  click,
-  command,
-  emptyProfile,
-  expectText,
-  find,
-  frame,
-  lastFrame,
-  load,
-  menuItem,
-  open,
-  press,
-  reload,
-  sharedLink,
-  stayPausedAfterActions,
-  textOf,
-} from '../testing/user';
+import { act, all, button, click, command, emptyProfile, expectText, find, frame, lastFrame, load, menuItem, open, press, reload, sharedLink, stayPausedAfterActions, textOf } from '../testing/user';
 
 const LESSON = 'how-a-record-is-committed';
 const choose = (name: RegExp) => click(button(name, 'inspector'));
@@ -92,7 +73,7 @@ test('a challenge is solved only by the learner’s own attempt', async () => {
 
 describe('the sandbox', () => {
   async function metGoals(): Promise<string[]> {
-    await click(button(/^All goals/));
+    await click(button(/^Goal \d of|^All done/));
     await menuItem(/Elect a leader/);
     const met = screen.queryAllByRole('menuitem', { name: /^Goal met/ }).map(textOf);
     await press('Escape');

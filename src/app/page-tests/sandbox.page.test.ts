@@ -1,17 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import {
-  all,
-  button,
-  click,
-  command,
-  expectAbsent,
-  expectText,
-  find,
-  menuItem,
-  open,
-  press,
-  stayPausedAfterActions,
-} from '../testing/user';
+import { all, button, click, command, expectAbsent, expectText, find, menuItem, open, press, stayPausedAfterActions } from '../testing/user';
 
 beforeEach(async () => {
   stayPausedAfterActions();
@@ -41,7 +29,7 @@ test('a shared sign restores one link if its broker has another faulty link', as
 });
 
 test('the hint for a goal that has been met does not return in a new run', async () => {
-  await click(button(/^All goals/));
+  await click(button(/^Goal \d of|^All done/));
   await click(menuItem('Goal not met yet: Elect a leader'));
   await find('goal-hint');
   await click(button('Crash broker 1'));
@@ -51,7 +39,7 @@ test('the hint for a goal that has been met does not return in a new run', async
   await click(menuItem(/MiniKafka/));
   await button('refresh_isr()');
   expect(all('goal-hint')).toEqual([]);
-  await click(button(/^All goals/));
+  await click(button(/^Goal \d of|^All done/));
   await menuItem('Goal met: Elect a leader');
 });
 

@@ -1,18 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import {
-  button,
-  byRole,
-  click,
-  dialog,
-  expectText,
-  field,
-  fill,
-  find,
-  link,
-  open,
-  tab,
-  textOf,
-} from '../testing/user';
+import { button, byRole, click, dialog, expectText, field, fill, find, link, more, open, tab, textOf } from '../testing/user';
 
 const navigation = () => byRole('navigation', 'Main');
 const targetsIn = (part: Element) =>
@@ -60,7 +47,7 @@ test('Teach embeds the chosen lesson, and edits a copy', async () => {
 
 test('the inspector has five tabs, and the menu links only to forms of the open run', async () => {
   await open('#/kafka/slow-follower/proposed');
-  await click(button('Internals'));
+  await more('Show the internals');
   await tab('Why');
   expect([...document.querySelectorAll('[role="tab"]')].map(textOf)).toEqual([
     'Why',

@@ -1,16 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  all,
-  button,
-  click,
-  expectText,
-  field,
-  link,
-  open,
-  press,
-  textOf,
-  upload,
-} from '../testing/user';
+import { all, click, expectText, field, link, more, open, press, textOf, upload } from '../testing/user';
 
 const scenarioId = 'acks-and-min-isr';
 
@@ -31,7 +20,7 @@ test('a playlist’s handout shows a Try it among the lesson’s steps', async (
   }));
   await open('#/playlists');
   await upload(field('Open a talk file'), 'talk.json', JSON.stringify({ items }));
-  await click(button('Export…'));
+  await more('Export…');
   await click(field('Handout'));
   await click(link('Open the handout'));
   await expect.poll(() => document.querySelectorAll('figure').length).toBe(3);

@@ -44,7 +44,7 @@ test('a lesson whose own steps reach its challenge’s goal does not solve that 
 test('a goal shows once it is stored', async () => {
   const work = await profileWith().openTab();
   const progress = new LessonProgress(work);
-  progress.sawGoals({ goals: { shrink: 3, expand: 9 } } as RunInfo, 5);
+  progress.sawGoals({ kind: 'sandbox', goals: { shrink: 3, expand: 9 } } as RunInfo, 5);
   expect(progress.metGoals).toEqual([]);
   await work.settled();
   expect(progress.metGoals).toEqual(['shrink']);

@@ -124,16 +124,16 @@ describe('a goal is met by a step of its kind, however that came about', () => {
     Object.keys(metGoalsOf((await sandboxWith({}, commands)).story));
 
   test('an election that removes the leader shrinks the ISR too', async () => {
-    expect(await goalsAfter(crash(1), wait(12_000))).toEqual(['commit', 'election', 'shrink']);
+    expect(await goalsAfter(crash(1), wait(12_000))).toEqual(['election', 'shrink']);
   });
 
   test('a write that only times out is not rejected', async () => {
     const goals = await goalsAfter({ type: 'pause', node: 'controller' }, crash(2), wait(40_000));
-    expect(goals).toEqual(['commit', 'stall']);
+    expect(goals).toEqual(['stall']);
   });
 
   test('a deleted log is not truncated', async () => {
-    expect(await goalsAfter(crash(3), { type: 'loseLog', broker: 3 })).toEqual(['commit']);
+    expect(await goalsAfter(crash(3), { type: 'loseLog', broker: 3 })).toEqual([]);
   });
 
   test('a goal is met from the frame of its event', async () => {
