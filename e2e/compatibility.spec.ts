@@ -129,7 +129,7 @@ test('the slides, first answers, pins and preferences that a3a0c9c4 stored are k
   await restore(simulator, RELEASE_0_3);
   await simulator.open(runs.find(({ name }) => name === 'challenge')?.address);
   await expect(
-    simulator.stage.getByRole('button', { name: /^Metric UnderReplicatedPartitions/ }),
+    simulator.page.getByTestId('named-metrics').getByText('UnderReplicatedPartitions').first(),
   ).toBeVisible();
   await expect(page.getByRole('tabpanel')).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');

@@ -5,7 +5,7 @@ import { kafka } from '#models/kafka/model';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import { clock } from '#models/kafka/testing/play';
 import { miniKafka } from '#models/minikafka/model';
-import { remove, rejoin } from '#models/minikafka/testing/play';
+import { remove } from '#models/minikafka/testing/play';
 import { basicsOf } from '#models/basics';
 import { healthAt } from './health';
 import { eachPartition } from './partitions/each-partition';

@@ -115,14 +115,11 @@ test('while a prediction is open neither events nor notes tell what comes', asyn
 
 test('the next event is revealed only after the prediction', async () => {
   await open(ASKED);
-  await click(button('Internals'));
   await tab('Upcoming');
-  await expectText('next', 'Answer the question');
-  expect(textOf(await find('timeline-area'))).not.toContain('arrives at');
-  await click(button(/^Next/, 'step-buttons'));
-  await click(button('acknowledged', 'caption'));
-  await click(button(/Back/, 'step-buttons'));
-  await expectText('timeline-area', 'arrives at');
+  await expectText('next-fold', 'would give away an answer');
+  await press('End');
+  await tab('Upcoming');
+  await expectText('next', 'Scheduled next');
 });
 
 test('the notes list the sources of a scenario', async () => {
@@ -189,8 +186,6 @@ test('a lost record announces itself, and nothing says that all invariants hold'
   expect(textOf(document.body)).not.toMatch(/invariant/i);
   await press('End');
   await expectText('caption-alert', /^Acknowledged, then lost: “c” Show the causes$/);
-  await click(button('Internals'));
-  await expectText('caption-alert', 'Show the causes');
   await tab('Invariants');
   await expectText('invariants', /Acknowledged, then lost: “c”\s*This loss violates no invariant/);
 });

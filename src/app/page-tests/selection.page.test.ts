@@ -24,7 +24,7 @@ const BUSY = '#/kafka/leader-crash/20';
 
 const mark = (name: RegExp) => button(name, 'stage');
 const expectDetails = async (text: string) =>
-  expectText(within(await find('why')).findByLabelText(/Details/), text);
+  expectText(within(await find('why')).findByRole('table', { name: 'Internals' }), text);
 
 test('every kind of mark can be inspected with the keyboard', async () => {
   await open(BUSY);
@@ -39,6 +39,12 @@ test('every kind of mark can be inspected with the keyboard', async () => {
   await expectDetails('broker 2');
   await act(mark(/^The controller is running/), 'Inspect');
   await expectSentence('broker 1 as the leader');
+});
+
+test('a MiniKafka broker has internals too', async () => {
+  await open(`${EXPERIMENT}/fence`);
+  await act(mark(/^Broker 2/), 'Inspect');
+  await expectDetails('saved leader epoch');
 });
 
 test('the caption describes a selected message until it is let go', async () => {

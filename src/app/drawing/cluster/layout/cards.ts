@@ -6,7 +6,7 @@ import { silencesOf } from '#core/timeouts';
 import type { FrameView } from '#core/view';
 import { byteRate, capitalized, ended, paragraph } from '#i18n/words';
 import type { FrameData, PartitionSummary } from '#worker/protocol/index';
-import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
+import { clamp, type Box } from '../../../ui/layout/geometry';
 import { withConsumers, withProducers } from '../../stage/layout/applications';
 import {
   listCard,
