@@ -152,12 +152,14 @@
 />
 
 <main
-  class:asleep={!awake}
-  class:small={small.current}
-  class:sideways={isSideways}
-  class:try={isTryIt}
-  class:split={isSplit}
-  class:slide={showsOnlySlide}
+  class={{
+    asleep: !awake,
+    small: small.current,
+    sideways: isSideways,
+    try: isTryIt,
+    split: isSplit,
+    slide: showsOnlySlide,
+  }}
   style:--stage-height={`${(isTryIt ? TRY_STAGE_SHARE : STAGE_SHARE) * 100}%`}
   style:--slow-motion={player.pace === 'normal' ? undefined : 'hidden'}
   data-theme={theme.current === 'system' ? 'light' : theme.current}
@@ -200,16 +202,20 @@
             isQuiet={notes !== null}
             tiles={slide === null ? session.moment?.frame.tiles : []}
           />
-          {#snippet steps()}<ProgressBar
+          {#snippet steps()}
+            <ProgressBar
               steps={withoutAnswers(navigation.steps, navigation.askedFor ?? navigation.at + 1)}
               at={navigation.at}
               askedFor={navigation.askedFor}
               most={small.current ? 5 : 20}
               onjump={presentation.jump}
-            />{/snippet}
+            />
+          {/snippet}
         </CaptionBand>
       {/if}
-      {#if slide === null}<div class="scrubber"><Scrubber {presentation} /></div>{/if}
+      {#if slide === null}
+        <div class="scrubber"><Scrubber {presentation} /></div>
+      {/if}
     </div>
   {/if}
   {#if presentation.black}

@@ -12,10 +12,15 @@
 
 <p data-testid="clock">
   {#if !moment.frame.hidesClock}<b>{runningClockText({ elapsedMs, pace })}</b>{/if}
-  {#if moment.frame.view.modelId === 'minikafka'}{modelOf('minikafka')
-      .name}{:else if pace === 'slow-motion'}<span>
+  {#if moment.frame.view.modelId === 'minikafka'}
+    {modelOf('minikafka').name}
+  {:else if pace === 'slow-motion'}
+    <span>
       {t().slowMotion}
-    </span>{:else if pace === 'fast-forward'}{t().fastForward}{/if}
+    </span>
+  {:else if pace === 'fast-forward'}
+    {t().fastForward}
+  {/if}
 </p>
 
 <style>

@@ -62,7 +62,9 @@
         </span>
       </svelte:element>
     </div>
-    {#if tiles.length > 0}<div class="tiles"><MetricTiles {tiles} /></div>{/if}
+    {#if tiles.length > 0}
+      <div class="tiles"><MetricTiles {tiles} /></div>
+    {/if}
   </div>
 </div>
 

@@ -21,8 +21,10 @@
 </script>
 
 <PresenterPane label={t().now}>
-  {#snippet head()}<b>{t().nowHeading}</b>
-    {navigation.question === null ? navigation.steps[navigation.at]?.name : t().question}{/snippet}
+  {#snippet head()}
+    <b>{t().nowHeading}</b>
+    {navigation.question === null ? navigation.steps[navigation.at]?.name : t().question}
+  {/snippet}
   {#snippet aside()}<span data-testid="room-state">{room}</span><LegendButton />{/snippet}
   <Miniature isSlide={presentation.slide !== null}>
     {#if presentation.slide === null}

@@ -28,7 +28,7 @@
 </script>
 
 <div class="option">
-  <b data-testid="elapsed" class:late>{clockText(passed)}</b>
+  <b data-testid="elapsed" class={{ late }}>{clockText(passed)}</b>
   <div>
     <label>
       {t().targetTimeLabel}
@@ -49,9 +49,11 @@
       {t().minutesUnit}
     </label>
     <button type="button" onclick={presentation.restart}>{t().resetTimer}</button>
-    {#if until < Infinity}<small>
+    {#if until < Infinity}
+      <small>
         {(late ? t().stepOverdue : t().stepDue)(clockText(until))}
-      </small>{/if}
+      </small>
+    {/if}
   </div>
 </div>
 

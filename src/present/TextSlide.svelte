@@ -103,7 +103,9 @@
           />
         </div>
       {/if}
-      {#if url !== null}<div class="link"><SlideLink {url} /></div>{/if}
+      {#if url !== null}
+        <div class="link"><SlideLink {url} /></div>
+      {/if}
     </div>
   </div>
 </section>

@@ -10,6 +10,7 @@ import {
   frame,
   open,
   press,
+  tab,
   textOf,
 } from '../testing/user';
 
@@ -94,7 +95,7 @@ test('a leader is picked in the cluster view too', async () => {
 
 test('Why explains the rejection in lesson 7, and not the repair that let the request through', async () => {
   await open('#/kafka/deposed-leader-is-fenced/fenced');
-  await click(button('Why?', 'caption'));
+  await tab('Why');
   await expectText('why', /leader epoch/i);
 });
 

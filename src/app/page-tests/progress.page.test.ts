@@ -92,7 +92,7 @@ test('a challenge is solved only by the learner’s own attempt', async () => {
 
 describe('the sandbox', () => {
   async function metGoals(): Promise<string[]> {
-    await click(button(/^All goals/));
+    await click(button(/^Goal \d of|^All done/));
     await menuItem(/Elect a leader/);
     const met = screen.queryAllByRole('menuitem', { name: /^Goal met/ }).map(textOf);
     await press('Escape');

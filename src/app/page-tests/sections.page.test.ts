@@ -9,6 +9,7 @@ import {
   fill,
   find,
   link,
+  more,
   open,
   tab,
   textOf,
@@ -60,7 +61,7 @@ test('Teach embeds the chosen lesson, and edits a copy', async () => {
 
 test('the inspector has five tabs, and the menu links only to forms of the open run', async () => {
   await open('#/kafka/slow-follower/proposed');
-  await click(button('Internals'));
+  await more('Show the internals');
   await tab('Why');
   expect([...document.querySelectorAll('[role="tab"]')].map(textOf)).toEqual([
     'Why',

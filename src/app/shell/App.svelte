@@ -216,7 +216,7 @@
 
 <svelte:window onkeydown={keydown} onclickcapture={beforeClick} onhashchange={hashchange} />
 
-<div class="page" class:reading={router.content !== null} data-idle={idle ? 'true' : undefined}>
+<div class={['page', { reading: router.content !== null }]} data-idle={idle ? 'true' : undefined}>
   {#if windowKind === 'audience' && isWatching()}
     <ChunkOutlet chunk={servedLesson}>
       {#snippet children({ default: ServedLessonBanner })}
@@ -224,10 +224,11 @@
       {/snippet}
     </ChunkOutlet>
   {/if}
-  {#if !presentation.active || windowKind === 'presenter' || router.content !== null}<ProgressHost
-    />{/if}
+  {#if !presentation.active || windowKind === 'presenter' || router.content !== null}
+    <ProgressHost />
+  {/if}
   {#if router.content !== null}
-    {@const route = router.content}
+    {const route = $derived(router.content)}
     <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} showsRun={false} />
     <ChunkOutlet chunk={chunkOfPage(route.page)}>

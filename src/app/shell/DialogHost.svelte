@@ -47,15 +47,17 @@
   <KeysDialog
     hasLegend={session.run !== null}
     onclose={dialogs.close}
-    ontour={ontour === null
-      ? null
-      : () => {
-          dialogs.close();
-          ontour();
-        }}
+    ontour={
+      ontour === null
+        ? null
+        : () => {
+            dialogs.close();
+            ontour();
+          }
+    }
   />
 {:else if dialog?.kind === 'export'}
-  {@const { format, talkId } = dialog}
+  {const { format, talkId } = $derived(dialog)}
   <ChunkOutlet chunk={exportChunk}>
     {#snippet children({ ExportDialog, runToExport, talkToExport }: ExportChunk)}
       {#if talkId !== undefined}
@@ -67,7 +69,7 @@
           {/if}
         {/await}
       {:else if session.run !== null}
-        {@const subject = runToExport(session, session.run, narrative.step)}
+        {const subject = $derived(runToExport(session, session.run, narrative.step))}
         <ExportDialog {subject} first={format} onclose={dialogs.close} />
       {/if}
     {/snippet}

@@ -35,7 +35,7 @@
     readonly next?: StoryButton | undefined;
   }
   const { run, inspector, head, links, request, alerts = 'all', back, ...given }: Props = $props();
-  const { session, caption, prompts, debriefing } = getRunContext();
+  const { session, caption, prompts, debriefing, openFolds } = getRunContext();
   const parts = $derived(investigate.module);
 
   const isDebriefing = $derived(debriefing.shown !== null && parts !== null);
@@ -75,16 +75,14 @@
 {/snippet}
 
 <section
-  class="column"
-  class:folded={isFolded}
+  class={['column', { folded: isFolded }]}
   aria-label={t().inspector}
   data-testid="inspector"
   tabindex="-1"
   {@attach keepFocus}
 >
   <div
-    class="head"
-    class:visually-hidden={isFolded && !compact.current}
+    class={['head', { 'visually-hidden': isFolded && !compact.current }]}
     hidden={isFolded && compact.current}
   >
     {@render head()}
@@ -120,7 +118,7 @@
       />
     </div>
     {#if !isStory && session.moment !== null}
-      {@const { moment } = session}
+      {const { moment } = $derived(session)}
       <div class="flow">
         <ChunkOutlet chunk={inspectorPanel}>
           {#snippet children({ default: InspectorPanel })}
@@ -136,6 +134,7 @@
         <HarmAlerts
           showsLosses={alerts === 'all'}
           onwhy={() => {
+            openFolds.add('invariants');
             inspector.enter('why');
           }}
         />
@@ -148,7 +147,7 @@
     <div class="request" hidden={!isStory || isDebriefing}>{@render request?.()}</div>
     <StepButtons {back} {next}>
       {#if sharesPlace}
-        {@const label = isFolded ? t().openInspector : t().closeInspector}
+        {const label = $derived(isFolded ? t().openInspector : t().closeInspector)}
         <button
           type="button"
           id="sheet-button"

@@ -3,4 +3,6 @@
   const { text }: { text: string } = $props();
 </script>
 
-{#each text.split(/(?<=_|[a-z][.])/) as part, at (at)}{#if at > 0}<wbr />{/if}{part}{/each}
+{#each text.split(/(?<=_|[a-z][.])/) as part, at (at)}
+  {#if at > 0}<wbr />{/if}{part}
+{/each}

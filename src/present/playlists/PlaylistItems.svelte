@@ -80,8 +80,8 @@
 
 {#snippet undoRow(at: number)}
   {#if lastRemoved !== undefined && undoRowAt === at}
-    {@const { item } = lastRemoved}
-    {@const name = itemName(catalogue, item)}
+    {const { item } = $derived(lastRemoved)}
+    {const name = $derived(itemName(catalogue, item))}
     <li class="card muted">
       {isSlide(item) ? t().slideRemoved(name) : t().itemRemoved(name)}
       <button
@@ -97,16 +97,18 @@
   {/if}
 {/snippet}
 
-{#if localLinkAt >= 0}<p>{t().localLink(localLinkAt + 1)}</p>{:else if limitedUrl}<LinkWarning
-    url={limitedUrl}
-  />{/if}
+{#if localLinkAt >= 0}
+  <p>{t().localLink(localLinkAt + 1)}</p>
+{:else if limitedUrl}
+  <LinkWarning url={limitedUrl} />
+{/if}
 <ol class="stack" bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
-    {@const problem = itemProblem(catalogue, item) ?? decisionProblem(items, at)}
-    {@const label = itemName(catalogue, item)}
-    {@const name = t().item(at + 1, label)}
+    {const problem = $derived(itemProblem(catalogue, item) ?? decisionProblem(items, at))}
+    {const label = $derived(itemName(catalogue, item))}
+    {const name = $derived(t().item(at + 1, label))}
     {@render undoRow(at)}
-    <li class="entry card" class:slide={isSlide(item)}>
+    <li class={['entry card', { slide: isSlide(item) }]}>
       <span class="fine">{at + 1}</span>
       <span class="what inline">
         <b>{label}</b>
@@ -168,7 +170,9 @@
         <small aria-hidden="true">{t().noteField}</small>
       {:else if isSlide(item)}
         {#if item.text !== ''}<p class="text">{item.text}</p>{/if}
-        {#if hasMoreThanText(item)}<div><SlidePreview slide={item} /></div>{/if}
+        {#if hasMoreThanText(item)}
+          <div><SlidePreview slide={item} /></div>
+        {/if}
       {/if}
       {#if onchange !== null}
         <textarea
@@ -179,7 +183,8 @@
           value={item.note}
           oninput={(event) => {
             onchange(noted(playlist, at, event.currentTarget.value));
-          }}></textarea>
+          }}
+        ></textarea>
       {:else if item.note !== ''}
         <p>{item.note}</p>
       {/if}

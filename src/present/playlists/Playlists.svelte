@@ -77,9 +77,11 @@
           {#if kept.playlist !== null}
             <a href={`#/playlists/${kept.id}`}>{nameOf(kept)}</a>
             <span class="muted">{lengthText(catalogue, kept.playlist)}</span>
-            {#if playlistStore.statusOf(kept.id) === 'unsaved'}<span class="error">
+            {#if playlistStore.statusOf(kept.id) === 'unsaved'}
+              <span class="error">
                 {t().unsaved}
-              </span>{/if}
+              </span>
+            {/if}
           {:else if kept.problem !== null}
             <span class="error">{t().unreadable(nameOf(kept), problemText(kept.problem))}</span>
             <button
@@ -125,7 +127,8 @@
           }}
         />
       </label>
-    </p>{/if}
+    </p>
+  {/if}
 </div>
 
 <style>

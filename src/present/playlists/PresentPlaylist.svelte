@@ -36,4 +36,6 @@
   >
     {t().export}
   </button>
-{:else}<span class="fine">{problem}</span>{/if}
+{:else}
+  <span class="fine">{problem}</span>
+{/if}

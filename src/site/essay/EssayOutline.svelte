@@ -19,9 +19,11 @@
     <div>
       <a href="#{part.id}"><b>{plainText(part.text)}</b></a>
       <ol>
-        {#each sectionsOf(at) as { id, text } (id)}<li>
+        {#each sectionsOf(at) as { id, text } (id)}
+          <li>
             <a href="#{id}">{plainText(text)}</a>
-          </li>{/each}
+          </li>
+        {/each}
       </ol>
     </div>
   {/each}

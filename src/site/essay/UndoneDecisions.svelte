@@ -18,27 +18,43 @@
 )}
   <tr>
     <td>
-      {#each decisions as name (name)}<div>
+      {#each decisions as name (name)}
+        <div>
           {cardTexts().field(designs()[name], choiceText(name, design[name]))}
-        </div>{/each}
+        </div>
+      {/each}
     </td>
     <td>
-      {#each trial.bench.days as day, at (day)}{#if outcomes[at]}<div>
+      {#each trial.bench.days as day, at (day)}
+        {#if outcomes[at]}
+          <div>
             {designs()[day]}
             <OutcomeText outcome={outcomes[at]} />
-          </div>{/if}{/each}
+          </div>
+        {/if}
+      {/each}
     </td>
   </tr>
 {/snippet}
 
 <table>
   <thead>
-    <tr><th>{t().kafkasDesign}</th><th>{designs().badDays(trial.bench.days.length)}</th></tr>
+    <tr>
+      <th>{t().kafkasDesign}</th>
+      <th>{designs().badDays(trial.bench.days.length)}</th>
+    </tr>
   </thead>
-  <tbody>{@render row(KAFKA_DESIGN, trial.bench.decisions, trial.outcomes)}</tbody>
+  <tbody>
+    {@render row(KAFKA_DESIGN, trial.bench.decisions, trial.outcomes)}
+  </tbody>
 </table>
 <table>
-  <thead><tr><th>{t().undone}</th><th>{t().harm}</th></tr></thead>
+  <thead>
+    <tr>
+      <th>{t().undone}</th>
+      <th>{t().harm}</th>
+    </tr>
+  </thead>
   <tbody>
     {#each undone as { design, outcomes } (design)}
       {@render row(

@@ -12,7 +12,8 @@
 <div class="prediction card">
   <p><b>{t().predictLead}</b> {question.ask}</p>
   <ul class="inline">
-    {#each choices as { label }, index (index)}<li>
+    {#each choices as { label }, index (index)}
+      <li>
         <button
           type="button"
           class="large"
@@ -21,12 +22,13 @@
         >
           <BreakableName text={label} />
         </button><span class="badge"><BreakableName text={label} /></span>
-      </li>{/each}
+      </li>
+    {/each}
   </ul>
   <details>
     <summary>{site().showAnswer}</summary>
     {#if corrects !== null}
-      {@const misconception = misconceptionOf(corrects)}
+      {const misconception = $derived(misconceptionOf(corrects))}
       <p><b>{t().misconceptionLead}</b> “{misconception.belief}”</p>
       <p><b>{t().correctionLead}</b> {misconception.right}</p>
     {/if}

@@ -7,7 +7,9 @@
 
 <nav aria-label={t().onThisPage}>
   <ol>
-    {#each sections as { id, name } (id)}<li><a href="#{id}">{name}</a></li>{/each}
+    {#each sections as { id, name } (id)}
+      <li><a href="#{id}">{name}</a></li>
+    {/each}
   </ol>
 </nav>
 

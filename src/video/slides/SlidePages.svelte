@@ -7,7 +7,9 @@
 </script>
 
 <div class="slide-pages" data-theme={theme} data-testid="slide-pages">
-  {#each pages as content, at (at)}<div><SubjectFrame {content} /></div>{/each}
+  {#each pages as content, at (at)}
+    <div><SubjectFrame {content} /></div>
+  {/each}
 </div>
 
 <style>

@@ -103,12 +103,9 @@
   aria-label={description}
 >
   <defs><Hatches /></defs>
-  {#each zoneBands as band, index (index)}<rect
-      class="zone"
-      data-testid="zone-band"
-      {...band}
-      rx="16"
-    />{/each}
+  {#each zoneBands as band, index (index)}
+    <rect class="zone" data-testid="zone-band" {...band} rx="16" />
+  {/each}
   <path d={enclosure} fill="var(--accent-bg)" fill-opacity="0.55">
     <title>{t().enclosure}</title>
   </path>
@@ -124,18 +121,22 @@
         stroke="var(--line)"
       />
     {/each}
-    {#each halos as { box, opacity, tone = 'accent' }, index (index)}<rect
+    {#each halos as { box, opacity, tone = 'accent' }, index (index)}
+      <rect
         class="halo"
         stroke="var(--{tone})"
         data-testid="halo"
         {...grow(box, 2.5)}
         rx="12"
         {opacity}
-      />{/each}
+      />
+    {/each}
     {#each trails as trail, index (index)}
       <path class="trail" data-testid="trail" d={linePath(trail)} />
     {/each}
-    {#each labels.filter(({ owner }) => owner) as { box, owner = box, tone, opacity }, index (index)}
+    {#each
+      labels.filter(({ owner }) => owner) as { box, owner = box, tone, opacity }, index (index)
+    }
       <path
         d={linePath([centerOf(box), owner])}
         stroke="var(--{tone === 'ink' ? 'ink3' : tone})"
@@ -153,9 +154,11 @@
   {#each picture.conditions as condition (condition.key)}<Condition {condition} />{/each}
   <!-- The ISR's outline is drawn over the rows, so that it stays visible while it moves across a row. -->
   <path class="isr" d={enclosure} data-testid="isr-enclosure" />
-  {#if crown}<g pointer-events="none" data-testid="crown" opacity={crown.opacity}>
+  {#if crown}
+    <g pointer-events="none" data-testid="crown" opacity={crown.opacity}>
       <Icon {...crown} />
-    </g>{/if}
+    </g>
+  {/if}
   {@render children?.()}
   {#each pending as { key, box, opacity } (key)}
     <rect class="pending" data-testid="pending-outline" {...box} rx="12" {opacity} />

@@ -39,13 +39,13 @@
   }
 </script>
 
-<ol class="bare" class:thin aria-label={t().chaptersName}>
+<ol class={['bare', { thin }]} aria-label={t().chaptersName}>
   {#each pieces as piece, at (piece.from)}
-    {@const { kind, left, right } = piece}
-    {@const end = piece.step?.frame ?? piece.to}
+    {const { kind, left, right } = $derived(piece)}
+    {const end = $derived(piece.step?.frame ?? piece.to)}
     {#if end > shownTo}
-      {@const before = pieces[at - 1]}
-      {@const start = before?.kind === 'gap' ? before.left : left}
+      {const before = $derived(pieces[at - 1])}
+      {const start = $derived(before?.kind === 'gap' ? before.left : left)}
       <!-- A blank chapter covers its gap, because a wait is news too. -->
       {#if kind !== 'gap'}
         <li
@@ -62,17 +62,18 @@
         {/if}
       </li>
     {:else}
-      {@const { Icon, tone, name, label, hasIcon } = lookOf(piece)}
+      {const { Icon, tone, name, label, hasIcon } = $derived(lookOf(piece))}
       <li
-        class="block reached tone-{tone}"
-        class:centred={label === undefined || !hasIcon}
+        class={['block reached', `tone-${tone}`, { centred: label === undefined || !hasIcon }]}
         data-testid="chapter"
         aria-label={name}
         aria-current={end === current ? 'step' : undefined}
         style:left="{left}px"
         style:width="{right - left}px"
       >
-        {#if !thin}{#if hasIcon}<Icon strokeWidth={2.5} />{/if}{label}{/if}
+        {#if !thin}
+          {#if hasIcon}<Icon strokeWidth={2.5} />{/if}{label}
+        {/if}
       </li>
     {/if}
   {/each}

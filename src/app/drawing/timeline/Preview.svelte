@@ -2,6 +2,8 @@
   import { untrack } from 'svelte';
   import type { FrameData } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
+  import type { Moment } from '../../run/moment';
+  import { beforeAnswers } from '../../run/unanswered';
   import { stageColumns } from '../stage/layout/columns';
   import Stage from '../stage/Stage.svelte';
   import { clockText } from './clock';
@@ -16,7 +18,7 @@
     readonly width: number;
   }
   const { name, index, x, width }: Props = $props();
-  const { session, detail } = getRunContext();
+  const { session, detail, prompts } = getRunContext();
 
   const STAGE = { width: 960, height: 480 };
   const WIDTH = 336;
@@ -47,6 +49,12 @@
     if (index !== null) void untrack(load);
   });
   const shown = $derived(index === null ? null : frame);
+
+  function momentAt(frame: FrameData): Moment {
+    const { unrevealed } = prompts;
+    const asked = unrevealed.find(({ askedAt }) => askedAt === frame.index) ?? null;
+    return beforeAnswers({ before: null, frame, progress: 1 }, unrevealed, asked);
+  }
 </script>
 
 <div
@@ -59,11 +67,7 @@
   {#if shown !== null}
     <div class="picture" style:width="{WIDTH}px" style:aspect-ratio={STAGE.width / STAGE.height}>
       <div style:scale={WIDTH / STAGE.width}>
-        <Stage
-          moment={{ before: null, frame: shown, progress: 1 }}
-          {...STAGE}
-          internals={detail.internals}
-        />
+        <Stage moment={momentAt(shown)} {...STAGE} internals={detail.internals} />
       </div>
     </div>
   {/if}

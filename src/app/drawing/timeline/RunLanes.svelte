@@ -37,7 +37,7 @@
   );
 </script>
 
-<div class="room" class:thin={shown.thin}>
+<div class={['room', { thin: shown.thin }]}>
   <div style:width="{view.width}px">
     <div class="lanes" data-testid="lanes" {@attach scrubbing}>
       <Lanes

@@ -63,7 +63,7 @@
 
 <svelte:window onkeydown={() => (mouseX = null)} />
 
-<div class="tracks" class:thin {@attach observeSize((size) => (timeline.width = size.width))}>
+<div class={['tracks', { thin }]} {@attach observeSize((size) => (timeline.width = size.width))}>
   <Chapters
     pieces={view.pieces}
     current={timeline.current}
@@ -83,11 +83,11 @@
     {@attach scrubbing}
   ></div>
   {#if hasLanes}
-    {@const RunLanes = lanesChunk.load().module?.default}
+    {const RunLanes = $derived(lanesChunk.load().module?.default)}
     {#if RunLanes !== undefined}<RunLanes {timeline} {editsFaults} {scrubbing} />{/if}
   {/if}
   {#if isOwn(run)}
-    {@const endX = player.isLive ? playheadX : view.xOf(Infinity)}
+    {const endX = $derived(player.isLive ? playheadX : view.xOf(Infinity))}
     <!-- These cover the room for what is yet to happen, including the frames that live play has computed ahead. -->
     <div class="ahead"><div style:transform="translateX({endX}px)"></div></div>
     {#if hasLanes && player.isLive}
@@ -118,7 +118,7 @@
     </div>
   {/if}
   {#if hovered !== null}
-    {@const Preview = previewChunk.load().module?.default}
+    {const Preview = $derived(previewChunk.load().module?.default)}
     {#if Preview !== undefined}<Preview {...hovered} {width} />{/if}
   {/if}
 </div>

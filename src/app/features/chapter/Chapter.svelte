@@ -48,9 +48,11 @@
 
   <h2>{t().objectivesHeading}</h2>
   <ol class="stack" data-testid="objectives">
-    {#each OBJECTIVES as { id }, index (id)}<li>
+    {#each OBJECTIVES as { id }, index (id)}
+      <li>
         <Objective {id} name="{index + 1}. {t()[id]}" {progress} />
-      </li>{/each}
+      </li>
+    {/each}
   </ol>
 
   <h2>{t().experimentHeading}</h2>
@@ -77,7 +79,7 @@
             dialogs.open({ kind: 'exercise', exerciseId: id });
           }}
         >
-          <span class:solved={solvedBy !== null}>
+          <span class={{ solved: solvedBy !== null }}>
             {solvedBy === null ? t().exerciseOpen(number) : t().exerciseSolved(number)}
           </span>
           <b>{title}</b>

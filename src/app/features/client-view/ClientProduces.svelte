@@ -16,13 +16,16 @@
       <li>
         <p><b>{line.title}</b></p>
         <p>
-          {#if line.isError}<code class="error">
-              {line.answer}{line.code === null ? '' : ` (${line.code})`}
-            </code>
-          {:else}{line.answer}{/if}
+          {#if line.isError}
+            <code class="error">{line.answer}{line.code === null ? '' : ` (${line.code})`}</code>
+          {:else}
+            {line.answer}
+          {/if}
         </p>
-        {#if line.message !== null}<!-- Kafka’s own words. -->
-          <p lang="en"><i>“{line.message}”</i></p>{/if}
+        {#if line.message !== null}
+          <!-- Kafka’s own words. -->
+          <p lang="en"><i>“{line.message}”</i></p>
+        {/if}
         <p><b>{t().clientLabel}</b> {line.client}</p>
         <p><b>{t().recordLabel}</b> {line.written}</p>
         {#if line.storedIn !== null}<p class="fine">{line.storedIn}</p>{/if}

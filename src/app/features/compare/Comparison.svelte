@@ -114,13 +114,13 @@
 {:else if presenting}
   <ComparisonPresentation {comparison} {info} {moment} onexit={() => void setPresenting(false)} />
 {:else}
-  {@const lang = info.kip === null ? undefined : foreign('en')}
+  {const lang = $derived(info.kip === null ? undefined : foreign('en'))}
   <div class="screen" bind:this={screen}>
     <header class="inline">
       <div class="title inline">
-        {#if overview !== null}<a href={overview.href}>{overview.text}</a><span aria-hidden="true">
-            ›
-          </span>{/if}
+        {#if overview !== null}
+          <a href={overview.href}>{overview.text}</a><span aria-hidden="true">›</span>
+        {/if}
         <h1 tabindex="-1" {lang}>{info.title}</h1>
       </div>
       <div class="inline">

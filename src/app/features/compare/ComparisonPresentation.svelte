@@ -60,8 +60,7 @@
 <svelte:window onkeydowncapture={keydown} />
 
 <div
-  class="screen"
-  class:black={isBlack}
+  class={['screen', { black: isBlack }]}
   {@attach coverPage}
   data-testid="compared-presentation"
   {@attach observeSize(resized)}
@@ -75,12 +74,9 @@
   >
     {info.title}
   </h1>
-  {#if size.width > 0 && !isBlack}<ComparisonSlide
-      {info}
-      {moment}
-      showsTitle={false}
-      {...size}
-    />{/if}
+  {#if size.width > 0 && !isBlack}
+    <ComparisonSlide {info} {moment} showsTitle={false} {...size} />
+  {/if}
   <div class="buttons inline">
     <button
       type="button"

@@ -27,7 +27,7 @@
   {t().settingsNote}
 </p>
 {#each draft.fields as field, index (field.name)}
-  {@const reason = reasonOf(field.name)}
+  {const reason = $derived(reasonOf(field.name))}
   {#if field.group !== '' && field.group !== draft.fields[index - 1]?.group}
     <h3>{field.group}</h3>
   {/if}
@@ -56,15 +56,17 @@
         }}
       />
     {/if}
-    <small id={`config-${field.name}`} class:error={reason !== null}>
+    <small id={`config-${field.name}`} class={{ error: reason !== null }}>
       {reason ?? field.hint}
     </small>
   </label>
 {/each}
-{#if rejection !== null}<p class="error" role="alert">
+{#if rejection !== null}
+  <p class="error" role="alert">
     {draft.fields.find(({ name }) => rejection.field?.startsWith(`config.${name}`) === true)
       ?.label ?? t().wholeRunField}: {rejection.reason}
-  </p>{/if}
+  </p>
+{/if}
 
 <style>
   .setting {

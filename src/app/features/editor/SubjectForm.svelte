@@ -96,7 +96,11 @@
             }}
           >
             <option value="">{metrics.length === 0 ? t().automatic : t().noMetric}</option>
-            {#each offeredMetrics.filter((name) => name === chosen || !metrics.includes(name)) as name (name)}
+            {#each
+              offeredMetrics.filter(
+                (name) => name === chosen || !metrics.includes(name),
+              ) as name (name)
+            }
               <option value={name}>{metricTitle(name)}</option>
             {/each}
           </select>

@@ -171,9 +171,13 @@
 {/snippet}
 
 <Dialog title={isOwn(run) ? t().embedThisRun : t().embedThisScenario} {onclose}>
-  {#if isTooLarge}<p role="alert">{t().tooLarge}</p>{:else}<p>
+  {#if isTooLarge}
+    <p role="alert">{t().tooLarge}</p>
+  {:else}
+    <p>
       {isDeck ? t().deckIntroduction : t().introduction}
-    </p>{/if}
+    </p>
+  {/if}
   <LinkWarning />
   <label class="field">
     <span>{t().host}</span>
@@ -205,16 +209,16 @@
         {NAMES[part]}
       </label>
     {/each}
-    {#if parts.length === 0}<small class="error" id="embed-parts-problem">
+    {#if parts.length === 0}
+      <small class="error" id="embed-parts-problem">
         {t().choosePart}
-      </small>{/if}
+      </small>
+    {/if}
   </fieldset>
   <div class="cards">
-    {#if !isOwn(run) && run.kind !== 'tryIt' && run.steps.length > 1}<EmbedRange
-        steps={run.steps}
-        bind:from
-        bind:to
-      />{/if}
+    {#if !isOwn(run) && run.kind !== 'tryIt' && run.steps.length > 1}
+      <EmbedRange steps={run.steps} bind:from bind:to />
+    {/if}
     {#if !startsAtFirstStep}
       <label class="field">
         <span>{t().start}</span>
@@ -225,9 +229,11 @@
           }}
         >
           <option value="frame">{t().thisFrame(index)}</option>
-          {#if narrative.reachedStep !== null && !isOwn(run)}<option value="step">
+          {#if narrative.reachedStep !== null && !isOwn(run)}
+            <option value="step">
               {t().thisStep(narrative.reachedStep.name)}
-            </option>{/if}
+            </option>
+          {/if}
           <option value="opening">{isOwn(run) ? t().firstFrame : t().defaultStart}</option>
         </select>
       </label>
@@ -266,9 +272,11 @@
         }}
       >
         <option value="">{t().browserLanguage}</option>
-        {#each LANGUAGE_CODES as code (code)}<option value={code}>
+        {#each LANGUAGE_CODES as code (code)}
+          <option value={code}>
             {t().languageOption(LANGUAGES[code].name, code)}
-          </option>{/each}
+          </option>
+        {/each}
       </select>
     </label>
     <label class="field">

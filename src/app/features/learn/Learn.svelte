@@ -124,12 +124,11 @@
   <div class="flow">
     <header class="inline spread">
       <h1 tabindex="-1">{contentTitle('library')}</h1>
-      {#if nextLesson !== undefined}<a
-          class="button primary"
-          href={startHash({ modelId: 'kafka', id: nextLesson })}
-        >
+      {#if nextLesson !== undefined}
+        <a class="button primary" href={startHash({ modelId: 'kafka', id: nextLesson })}>
           {t().openLesson(lessonNumberOf(nextLesson))}
-        </a>{/if}
+        </a>
+      {/if}
     </header>
     <div role="search">
       <input
@@ -192,7 +191,7 @@
     {/if}
   </div>
   {#if catalogue !== null && entries.value !== null}
-    {@const { exercises } = catalogue}
+    {const { exercises } = $derived(catalogue)}
     <div class="flow">
       <h2>{t().minikafkaHeading}</h2>
       <p class="muted">{t().minikafkaDescription}</p>
@@ -206,7 +205,9 @@
       </p>
       <h2 id="reference" tabindex="-1">{t().referenceHeading}</h2>
       <ul class="stack" data-testid="reference">
-        {#each REFERENCE as page (page)}<li><a href="#/{page}">{contentTitle(page)}</a></li>{/each}
+        {#each REFERENCE as page (page)}
+          <li><a href="#/{page}">{contentTitle(page)}</a></li>
+        {/each}
         <li><a href="./{questionPath(LEFT_OUT_QUESTION)}">{leftOut().ask}</a></li>
       </ul>
       <section class="card flush divided">

@@ -27,8 +27,11 @@
 {#if conclusion !== null}
   <div class="stack" data-testid="conclusion">
     <div role="status">
-      {#if isSolved && isStored}<Told lead={t().solvedLead} text={conclusion.success} tone="ok" />
-      {:else}<Told lead={t().challengeLead} text={conclusion.task} />{/if}
+      {#if isSolved && isStored}
+        <Told lead={t().solvedLead} text={conclusion.success} tone="ok" />
+      {:else}
+        <Told lead={t().challengeLead} text={conclusion.task} />
+      {/if}
     </div>
     {#if parts.length > 1 || conclusion.hasSolution}<GoalChecklist {parts} {done} />{/if}
     {#if isSolved}
@@ -36,9 +39,11 @@
     {:else}
       <ChallengeVerdict
         nudge={parts[done]?.nudge ?? ''}
-        hint={conclusion.hasSolution && session.run?.capabilities.network === true
-          ? paragraph([conclusion.hint, t().clockAfterEach])
-          : conclusion.hint}
+        hint={
+          conclusion.hasSolution && session.run?.capabilities.network === true
+            ? paragraph([conclusion.hint, t().clockAfterEach])
+            : conclusion.hint
+        }
         {hasMoves}
         {onhint}
       />

@@ -30,9 +30,11 @@
       {t().confirmButton(labelOf(question.about, marked))}
     </button>
   {:else}
-    {#if gesture !== null}<span class="hint muted" aria-hidden="true">
+    {#if gesture !== null}
+      <span class="hint muted" aria-hidden="true">
         {t()[`${gesture}Hint`]}
-      </span>{/if}
+      </span>
+    {/if}
     {#each question.choices as { answer, label }, index (index)}
       <button type="button" onclick={() => onguess?.(answer)}>
         <BreakableName text={label} />

@@ -56,18 +56,20 @@
 
 <div class="stack loose" data-testid="health-charts">
   {#each CHARTS as { tone, lines } (tone)}
-    {@const series = lines.map((key) =>
-      history.map((change) => ({ at: placeOf(change), value: change[key] })),
+    {const series = $derived(
+      lines.map((key) => history.map((change) => ({ at: placeOf(change), value: change[key] }))),
     )}
     <figure class={series.flat().some(({ value }) => value > 0) ? `tone-${tone}` : 'flat'}>
       <figcaption>
         {#each lines as key (key)}
           <span class={key}>
-            <b class:raised={frame.health[key] > 0}>{frame.health[key]}</b>
+            <b class={{ raised: frame.health[key] > 0 }}>{frame.health[key]}</b>
             {t()[key]}
-            {#if lines.length > 1}<svg class="key" aria-hidden="true">
+            {#if lines.length > 1}
+              <svg class="key" aria-hidden="true">
                 <path d="M0 4h18" />
-              </svg>{/if}
+              </svg>
+            {/if}
           </span>
         {/each}
       </figcaption>

@@ -15,12 +15,18 @@
 </script>
 
 <table>
-  <caption class="visually-hidden">{t().tableCaption(group.name)}</caption>
+  <caption class="visually-hidden">
+    {t().tableCaption(group.name)}
+  </caption>
   <thead>
     <tr>
-      <th scope="col">{group.isBeans ? t().sourceColumn : t().metricColumn}</th><th scope="col">
+      <th scope="col">{group.isBeans ? t().sourceColumn : t().metricColumn}</th>
+      <th scope="col">
         {t().beforeColumn}
-      </th><th scope="col">{t().now}</th><th scope="col">{t().change}</th><th scope="col">
+      </th>
+      <th scope="col">{t().now}</th>
+      <th scope="col">{t().change}</th>
+      <th scope="col">
         {t().since}
       </th>
     </tr>
@@ -28,13 +34,14 @@
   {#each group.entries as entry (entry.name)}
     <tbody>
       {#if entry.jmxName !== null}
-        {@const { jmxName } = entry}
+        {const jmxName = $derived(entry.jmxName)}
         <tr>
           <th scope="rowgroup" colspan={pinned === null ? 5 : 4}>
             <details>
               <summary>
-                {#each entry.name.split(',') as part, place (place)}{place === 0 ? '' : ','}<wbr
-                  />{part}{/each}
+                {#each entry.name.split(',') as part, place (place)}
+                  {place === 0 ? '' : ','}<wbr />{part}
+                {/each}
               </summary>
               <p class="muted">{entry.meaning}</p>
             </details>
@@ -56,15 +63,22 @@
         </tr>
       {/if}
       {#each entry.lines as line (line.label)}
-        <tr class:changed={line.change !== '' && !line.withClock}>
-          <th scope="row">{line.label}</th><td>{line.was}</td><td>{line.now}</td><td>
+        <tr class={{ changed: line.change !== '' && !line.withClock }}>
+          <th scope="row">{line.label}</th>
+          <td>{line.was}</td>
+          <td>{line.now}</td>
+          <td>
             {line.change}
-          </td><td>
-            {#if line.withClock}{t().clock}
-            {:else if line.since === null}{t().start}
-            {:else if line.since === index}{t().here}
+          </td>
+          <td>
+            {#if line.withClock}
+              {t().clock}
+            {:else if line.since === null}
+              {t().start}
+            {:else if line.since === index}
+              {t().here}
             {:else if line.since !== undefined}
-              {@const { since } = line}
+              {const since = $derived(line.since)}
               <button
                 type="button"
                 class="text-button"

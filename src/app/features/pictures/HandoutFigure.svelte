@@ -43,9 +43,11 @@
       {scenarioId}
       caption={null}
       theme="light"
-      description={charted === null
-        ? moment.frame.sentence
-        : paragraph([charted.tryIt.question, charted.tryIt.result.headline])}
+      description={
+        charted === null
+          ? moment.frame.sentence
+          : paragraph([charted.tryIt.question, charted.tryIt.result.headline])
+      }
     />
     <figcaption lang={foreign(language)}>
       <h3>{number}. {step.name}</h3>

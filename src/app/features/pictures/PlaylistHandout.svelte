@@ -77,16 +77,19 @@
 <article aria-busy={isLoading}>
   <HandoutHeader
     title={playlist.title}
-    hasQuestions={figures.some(({ figure }) => figure.question !== undefined) ||
-      playlist.items.some((_, at) => choiceOf(playlist.items, at) !== null)}
+    hasQuestions={
+      figures.some(({ figure }) => figure.question !== undefined) ||
+      playlist.items.some((_, at) => choiceOf(playlist.items, at) !== null)
+    }
     {isLoading}
     bind:showsAnswers
   />
   <LinkWarning />
   {#each parts as part, index (index)}
     {#if 'figure' in part}
-      {@const { figure, run } = part}
-      {#if showsAnswers || choiceOf(playlist.items, index) === null}<HandoutFigure
+      {const { figure, run } = $derived(part)}
+      {#if showsAnswers || choiceOf(playlist.items, index) === null}
+        <HandoutFigure
           {figure}
           number={figures.indexOf(part) + 1}
           internals={run.internals}
@@ -97,8 +100,8 @@
     {:else if part.slide === 'decision'}
       <HandoutChoices choices={slideLines(part)}><h2>{part.heading}</h2></HandoutChoices>
     {:else if showsAnswers || part.slide !== 'summary'}
-      {@const code = codeLines(part).join('\n')}
-      {@const url = slideUrl(part.link, pageUrl())}
+      {const code = $derived(codeLines(part).join('\n'))}
+      {const url = $derived(slideUrl(part.link, pageUrl()))}
       <section class={[part.slide, hasMoreThanText(part) && 'figure']} data-testid="slide">
         {#if part.heading !== playlist.title}<h2>{part.heading}</h2>{/if}
         {#if part.slide === 'summary'}
@@ -109,13 +112,14 @@
           {#each slideLines(part) as line, at (at)}<p>{line}</p>{/each}
         {/if}
         {#if code !== ''}<pre>{code}</pre>{/if}
-        {#if part.picture !== undefined}<img
-            src={part.picture.data}
-            alt={part.picture.description}
-          />{/if}
-        {#if url !== null}<div class="link" class:local={!opensElsewhere(url)}>
+        {#if part.picture !== undefined}
+          <img src={part.picture.data} alt={part.picture.description} />
+        {/if}
+        {#if url !== null}
+          <div class={['link', { local: !opensElsewhere(url) }]}>
             <SlideLink {url} />
-          </div>{/if}
+          </div>
+        {/if}
       </section>
     {/if}
   {/each}

@@ -23,13 +23,18 @@
 
 {#snippet inline(text: readonly Inline[])}
   {#each text as part, place (place)}
-    {#if typeof part === 'string'}{part}
-    {:else if part.kind === 'code'}<code>{part.text}</code>
-    {:else if part.kind === 'strong'}<strong>{part.text}</strong>
-    {:else if part.kind === 'emphasis'}<em>{part.text}</em>
-    {:else if part.kind === 'link'}<a href={part.href} rel="noreferrer external">{part.text}</a>
+    {#if typeof part === 'string'}
+      {part}
+    {:else if part.kind === 'code'}
+      <code>{part.text}</code>
+    {:else if part.kind === 'strong'}
+      <strong>{part.text}</strong>
+    {:else if part.kind === 'emphasis'}
+      <em>{part.text}</em>
+    {:else if part.kind === 'link'}
+      <a href={part.href} rel="noreferrer external">{part.text}</a>
     {:else}
-      {@const link = placeLink(known, part.text)}
+      {const link = $derived(placeLink(known, part.text))}
       <a href={link.href}>{link.text}</a>
     {/if}
   {/each}
@@ -55,14 +60,19 @@
       {:else}
         <h3 id={block.id} tabindex="-1">{@render inline(block.text)}</h3>
       {/if}
-    {:else if block.kind === 'fenced'}<pre>{block.text}</pre>
+    {:else if block.kind === 'fenced'}
+      <pre>{block.text}</pre>
     {:else if block.kind === 'paragraph' || block.kind === 'aside'}
       <p>{@render inline(block.text)}</p>
     {:else if block.kind === 'list'}
       {#if block.ordered}
-        <ol class="flow">{@render items(block.items)}</ol>
+        <ol class="flow">
+          {@render items(block.items)}
+        </ol>
       {:else}
-        <ul class="flow">{@render items(block.items)}</ul>
+        <ul class="flow">
+          {@render items(block.items)}
+        </ul>
       {/if}
     {:else}
       <div class="card flush">

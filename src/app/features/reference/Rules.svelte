@@ -25,9 +25,7 @@
       <h3 id={anchor(title, section)} tabindex="-1" lang={english}>{section}</h3>
       {#each Object.entries(rules) as [id, { statement, sources }] (id)}
         <div class="rule">
-          <h4 {id} tabindex="-1">
-            {ruleName(id)} <code class="fine" lang={english}>{id}</code>
-          </h4>
+          <h4 {id} tabindex="-1">{ruleName(id)} <code class="fine" lang={english}>{id}</code></h4>
           <p lang={english}>{statement}</p>
           <p class="fine">{t().source} <code lang={english}>{sources.join(', ')}</code></p>
         </div>

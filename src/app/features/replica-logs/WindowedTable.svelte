@@ -64,7 +64,7 @@
 
 <div class="jumps" role="group" aria-label={t().jumpTo}>
   {#each jumps as landmark (landmark)}
-    {@const isMissing = table.landmarks[landmark] === undefined}
+    {const isMissing = $derived(table.landmarks[landmark] === undefined)}
     <button
       type="button"
       aria-pressed={position.followed === landmark}
@@ -96,9 +96,13 @@
     aria-rowcount={table.total + 1}
     style:min-width="{columns.first + columns.other * columns.count}px"
   >
-    <colgroup><col style:width="{columns.first}px" /></colgroup>
+    <colgroup>
+      <col style:width="{columns.first}px" />
+    </colgroup>
     <thead {@attach observeSize((size) => (headHeight = size.height))}>
-      <tr aria-rowindex="1">{@render head()}</tr>
+      <tr aria-rowindex="1">
+        {@render head()}
+      </tr>
     </thead>
     <tbody onfocusin={() => (position.followed = null)}>
       <tr aria-hidden="true" style:height="{gaps.above}px"></tr>

@@ -46,9 +46,14 @@
     </label>
   {/each}
 </fieldset>
-<p role="status" class:error={target.length === 0} data-testid="replica-moves">
-  {#if target.length === 0}{t().pickABroker}{:else if moves.length === 0}{t()
-      .keepsReplicas}{:else}{paragraph(moves)}{/if}
+<p role="status" class={{ error: target.length === 0 }} data-testid="replica-moves">
+  {#if target.length === 0}
+    {t().pickABroker}
+  {:else if moves.length === 0}
+    {t().keepsReplicas}
+  {:else}
+    {paragraph(moves)}
+  {/if}
 </p>
 {#if assignment.replicas.length === brokers.length && !isReassigning(assignment)}
   <p>{t().noSpareBroker}</p>

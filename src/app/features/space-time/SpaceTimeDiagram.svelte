@@ -98,18 +98,14 @@
 />
 
 <div
-  class="space-time-view"
-  class:phone
-  class:prints-run={printed.length > 0}
+  class={['space-time-view', { phone, 'prints-run': printed.length > 0 }]}
   data-testid="space-time"
 >
   <p class="print-title">
-    <bdi>{run.title}</bdi>, {run.modelTitle}. {#if shown !== null && printed.length === 0}{t().printedRange(
-        shown.from,
-        shown.to - 1,
-        run.frames,
-        session.index,
-      )}{/if}
+    <bdi>{run.title}</bdi>, {run.modelTitle}.
+    {#if shown !== null && printed.length === 0}
+      {t().printedRange(shown.from, shown.to - 1, run.frames, session.index)}
+    {/if}
   </p>
   <SpaceTimeBar
     frames={run.frames}

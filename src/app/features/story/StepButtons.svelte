@@ -52,13 +52,15 @@
     }}
   >
     <ChevronLeft />
-    <span class:visually-hidden={compact.current && label === t().backButton}>{label}</span>
+    <span class={{ 'visually-hidden': compact.current && label === t().backButton }}>{label}</span>
   </button>
   <button
     type="button"
     id="next-button"
-    class="large"
-    class:primary={next === undefined ? !atEnd && prompts.current === null : next.isPrimary}
+    class={[
+      'large',
+      { primary: next === undefined ? !atEnd && prompts.current === null : next.isPrimary },
+    ]}
     aria-disabled={atEnd && next === undefined}
     {@attach takeOverFocus}
     onclick={() => {

@@ -15,7 +15,7 @@
 </script>
 
 <div
-  class:ahead={caption.isAhead}
+  class={{ ahead: caption.isAhead }}
   data-testid="caption-text"
   lang={caption.step === null ? undefined : foreign(run.language)}
 >

@@ -31,9 +31,11 @@
       </video>
     {/key}
     <p class="inline">
-      {#each videos as { file, name } (file)}<a class="button" href={file} download>
+      {#each videos as { file, name } (file)}
+        <a class="button" href={file} download>
           {t().showcaseVideo(name)}
-        </a>{/each}
+        </a>
+      {/each}
       <a class="button" href="{path}.md" download>{t().showcaseTranscript}</a>
     </p>
   </section>

@@ -58,9 +58,9 @@
         value={chosen[use]}
         onchange={({ currentTarget }) => (chosen[use] = currentTarget.value)}
       >
-        {#each lessons.value ?? [] as { id, number, title } (id)}<option value={id}>
-            {number}. {title}
-          </option>{/each}
+        {#each lessons.value ?? [] as { id, number, title } (id)}
+          <option value={id}>{number}. {title}</option>
+        {/each}
       </select>
       <button type="button" class="large" onclick={() => begin(use)}>{t()[`${use}Action`]}</button>
     </SketchCard>

@@ -55,7 +55,10 @@
 >
   {#snippet head()}<LessonHead {run} />{/snippet}
   {#snippet request()}
-    {#if exercise.task !== null}<ExerciseTask task={exercise.task} onstop={exercise.stop} />
-    {:else if ending.invitation !== undefined}<InvitationText invitation={ending.invitation} />{/if}
+    {#if exercise.task !== null}
+      <ExerciseTask task={exercise.task} onstop={exercise.stop} />
+    {:else if ending.invitation !== undefined}
+      <InvitationText invitation={ending.invitation} />
+    {/if}
   {/snippet}
 </SideColumn>

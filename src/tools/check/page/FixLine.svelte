@@ -30,7 +30,7 @@
   {#if fix === null}
     {isCancelled || hasFailed ? t().fixNotSearched : t().fixSearching}
   {:else if fix.kind === 'found'}
-    {@const { change } = fix}
+    {const { change } = $derived(fix)}
     <span {id} class="found">
       {paragraph([fixText(settings, fix, isBlocked), ...(needsDisks ? [t().fixNeedsDisks] : [])])}
     </span>
@@ -46,8 +46,9 @@
         {t().applyFix}
       </button>
       {#await code then known}
-        {@const href = known === null ? null : compareHash(known, settings, change)}
-        {#if href !== null}<a
+        {const href = $derived(known === null ? null : compareHash(known, settings, change))}
+        {#if href !== null}
+          <a
             class="button text-button"
             {href}
             aria-describedby={`${nameId} ${id}`}
@@ -56,7 +57,8 @@
             }}
           >
             {t().compareFix}
-          </a>{/if}
+          </a>
+        {/if}
       {/await}
     </span>
   {:else}

@@ -77,7 +77,8 @@
         autocapitalize="off"
         spellcheck="false"
         placeholder={EXAMPLE}
-        oninput={readField}></textarea>
+        oninput={readField}
+      ></textarea>
     </label>
     <p class="fine">{t().privacy}</p>
     {#if files.length > 0}
@@ -103,7 +104,7 @@
     {#if isUsable}
       <dl data-testid="settings-read">
         {#each SETTING_NAMES as name (name)}
-          {@const origin = reading.origins[name]}
+          {const origin = $derived(reading.origins[name])}
           <dt class={origin.kind}>{choiceTitle(name, reading.settings[name])}</dt>
           <dd class="muted">
             {origin.kind === 'read' ? t().readFrom(placeText(origin.place)) : originText(origin)}

@@ -40,11 +40,17 @@
     <div class="option">
       {#if result === null || dependence === null}
         <span class="muted">
-          {#if hasFailed}{t().rowFailed}
-          {:else if isCancelled}{t().rowCancelled}
-          {:else if progress === null}{t().rowWaiting}
-          {:else if result !== null}{t().rowTryingUncertain}
-          {:else}{t().rowSearching(number(progress.runsTried))}{/if}
+          {#if hasFailed}
+            {t().rowFailed}
+          {:else if isCancelled}
+            {t().rowCancelled}
+          {:else if progress === null}
+            {t().rowWaiting}
+          {:else if result !== null}
+            {t().rowTryingUncertain}
+          {:else}
+            {t().rowSearching(number(progress.runsTried))}
+          {/if}
         </span>
       {:else if dependence.kind === 'depends'}
         {@render verdict('unfinished', '?', t().depends)}
@@ -52,9 +58,13 @@
       {:else if judged === 'uncertain' || judged === 'ephemeral'}
         {@render verdict('unfinished', '?', t().unfinished)}
         <span class="fine">
-          {#if judged === 'ephemeral'}{t().needsDisks}
-          {:else if dependence.kind === 'unknownVersion'}{t().unknownRules(settings.kafka)}
-          {:else}{t().tooUncertain}{/if}
+          {#if judged === 'ephemeral'}
+            {t().needsDisks}
+          {:else if dependence.kind === 'unknownVersion'}
+            {t().unknownRules(settings.kafka)}
+          {:else}
+            {t().tooUncertain}
+          {/if}
         </span>
       {:else if judged === 'no-loss' && rejectsEveryWrite(settings)}
         {@render verdict('unfinished', '!', t().noWrites)}
@@ -74,7 +84,7 @@
       {/if}
     </div>
   </td>
-  <td class="writes" class:blocked={searched?.writes === 'blocked'}>
+  <td class={['writes', { blocked: searched?.writes === 'blocked' }]}>
     {#if searched !== null}
       <span class="column muted">{t().writesLabel}</span>
       {rejectsEveryWrite(settings) ? t().writesRejected : writesText(searched)}

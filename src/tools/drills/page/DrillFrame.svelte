@@ -13,7 +13,9 @@
   const { title, detail = '', back, children }: Props = $props();
 </script>
 
-<svelte:head><title>{tabTitle(title)}</title></svelte:head>
+<svelte:head>
+  <title>{tabTitle(title)}</title>
+</svelte:head>
 
 <div class="stack">
   <header class="inline">

@@ -12,7 +12,9 @@
   const { unknown }: { unknown: string | null } = $props();
 </script>
 
-<svelte:head><title>{tabTitle(t().heading)}</title></svelte:head>
+<svelte:head>
+  <title>{tabTitle(t().heading)}</title>
+</svelte:head>
 
 <div class="stack loose">
   <h1
@@ -34,7 +36,7 @@
   </p>
   <ol class="cards">
     {#each DRILLS as { id, level }, at (id)}
-      {@const practice = practiceOf(id)}
+      {const practice = $derived(practiceOf(id))}
       <li>
         <a class="card field" href={drillHash(id)}>
           <b>{t().numbered(at + 1, drillTexts()[`${id}.title`])}</b>

@@ -14,10 +14,9 @@
 
 <div class="fine" data-testid="read-counts">
   {t().counts(number(recognisedLines), number(unrecognisedLines))}
-  {#if evidence.unrecognisedSample.length > 0}<UnrecognisedLines
-      lines={evidence.unrecognisedSample}
-      total={unrecognisedLines}
-    />{/if}
+  {#if evidence.unrecognisedSample.length > 0}
+    <UnrecognisedLines lines={evidence.unrecognisedSample} total={unrecognisedLines} />
+  {/if}
   {#each evidence.damaged as lines (lines.damage)}<p class="warning">{damageText(lines)}</p>{/each}
   {#each limitsReached as limit (limit)}<p class="warning">{t()[`${limit}Limit`]}</p>{/each}
   {#if skipped.length > 0}
@@ -27,9 +26,11 @@
         {#each skipped.slice(0, FILES_LISTED) as { file, reason }, index (index)}
           <li>{t()[reason](file)}</li>
         {/each}
-        {#if skipped.length > FILES_LISTED}<li>
+        {#if skipped.length > FILES_LISTED}
+          <li>
             {t().moreSkipped(skipped.length - FILES_LISTED)}
-          </li>{/if}
+          </li>
+        {/if}
       </ul>
     </details>
   {/if}

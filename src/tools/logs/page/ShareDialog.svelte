@@ -110,9 +110,11 @@
             />
           </label>
         {/each}
-        {#if neutral.size > TOPICS_LISTED}<p>
+        {#if neutral.size > TOPICS_LISTED}
+          <p>
             {t().otherTopics(number(neutral.size - TOPICS_LISTED))}
-          </p>{/if}
+          </p>
+        {/if}
       </div>
     {/if}
     <LinkWarning />

@@ -35,13 +35,9 @@
 >
   <g transform={angle === 0 && scale === 1 ? undefined : `rotate(${angle}) scale(${scale})`}>
     <Selectable {selection} {description} testId="flight" {box} {tabindex}>
-      {#if form === 'card' || form === 'records'}<rect
-          {...box}
-          y={box.y + 4}
-          rx="9"
-          fill="#000"
-          opacity="0.16"
-        />{/if}
+      {#if form === 'card' || form === 'records'}
+        <rect {...box} y={box.y + 4} rx="9" fill="#000" opacity="0.16" />
+      {/if}
       {#if form === 'card'}
         <rect
           {...box}
@@ -61,12 +57,17 @@
       {/if}
       {#if batch !== null}<Batch {batch} />{/if}
       <Texts {texts} />
-      {#if (tone === 'ok' || tone === 'bad' || tone === 'warn') && (form !== 'envelope' || tone === 'bad')}
+      {#if
+        (tone === 'ok' || tone === 'bad' || tone === 'warn') &&
+        (form !== 'envelope' || tone === 'bad')
+      }
         <Verdict
           {tone}
-          transform={form === 'sign'
-            ? `scale(${height / 18})`
-            : `translate(${box.x + 2} ${box.y + 1}) scale(0.8)`}
+          transform={
+            form === 'sign'
+              ? `scale(${height / 18})`
+              : `translate(${box.x + 2} ${box.y + 1}) scale(0.8)`
+          }
         />
       {/if}
     </Selectable>

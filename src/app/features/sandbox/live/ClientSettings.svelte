@@ -17,8 +17,8 @@
 
 <p class="fine">{t().clientSettingsNote}</p>
 {#each Object.keys(typed) as name (name)}
-  {@const isWrong = problem?.setting === name}
-  {@const warning = warnings[name] ?? null}
+  {const isWrong = $derived(problem?.setting === name)}
+  {const warning = $derived(warnings[name] ?? null)}
   <label>
     <span><BreakableName text={name} /></span>
     <input
@@ -32,9 +32,11 @@
       bind:value={typed[name]}
     />
   </label>
-  {#if problem !== null && isWrong}<p {id} class="fine error" role="alert">
+  {#if problem !== null && isWrong}
+    <p {id} class="fine error" role="alert">
       {problemText(problem)}
-    </p>{/if}
+    </p>
+  {/if}
   {#if warning !== null}<p class="fine" role="status">{warning}</p>{/if}
 {/each}
 

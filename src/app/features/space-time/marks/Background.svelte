@@ -38,7 +38,7 @@
   <path d={lineFrom(across)} stroke="var(--ink3)" stroke-width={2 * k} />
 {/each}
 {#each scene.lines.bands as { key, box, state, crown } (key)}
-  {@const look = epochLook(Math.max(0, state.epoch ?? 0), coloursEpochs)}
+  {const look = $derived(epochLook(Math.max(0, state.epoch ?? 0), coloursEpochs))}
   {#if state.look === 'believes'}
     <rect
       x={box.x}
@@ -58,9 +58,9 @@
       width={box.width}
       height={box.height}
       rx={state.look === 'leads' ? 2 * k : 0}
-      fill={state.look === 'runs' || state.epoch === null || state.epoch < 0
-        ? 'var(--ink3)'
-        : look.fill}
+      fill={
+        state.look === 'runs' || state.epoch === null || state.epoch < 0 ? 'var(--ink3)' : look.fill
+      }
     />
   {/if}
   {#if crown !== null}

@@ -61,14 +61,16 @@
       >
         {t().downloadByStudent}
       </button>
-      {#if isFirst}<button
+      {#if isFirst}
+        <button
           type="button"
           onclick={() => {
             download('grades.csv', csvByTask(roster, results));
           }}
         >
           {t().downloadByTask}
-        </button>{/if}
+        </button>
+      {/if}
     </div>
   </div>
   {#if isFirst}<p class="fine">{t().legend}</p>{/if}
@@ -95,13 +97,13 @@
           <tr>
             {#if hasList}
               <th scope="row" class="name">{student.listName ?? '–'}</th>
-              <td class="name" class:flagged={notes.length > 0}>{@render names()}</td>
+              <td class={['name', { flagged: notes.length > 0 }]}>{@render names()}</td>
             {:else}
-              <th scope="row" class="name" class:flagged={notes.length > 0}>{@render names()}</th>
+              <th scope="row" class={['name', { flagged: notes.length > 0 }]}>{@render names()}</th>
             {/if}
             <td class="count"><b>{total}</b> / {tasks.length}</td>
             {#each cells as result, at (at)}
-              <td class="result" class:solved={result?.solved === 'yes'}>
+              <td class={['result', { solved: result?.solved === 'yes' }]}>
                 {#if result === undefined}–{:else}<ResultMarks {result} />{/if}
               </td>
             {/each}
@@ -114,7 +116,8 @@
           <td colspan={hasList ? 2 : 1}></td>
           {#each tasks as { id }, at (id)}
             <td class="count">
-              <b>{rows.filter(({ cells }) => cells[at]?.solved === 'yes').length}</b> / {rows.length}
+              <b>{rows.filter(({ cells }) => cells[at]?.solved === 'yes').length}</b> /
+              {rows.length}
             </td>
           {/each}
         </tr>

@@ -53,7 +53,9 @@
   }
 </script>
 
-<svelte:head><title>{tabTitle(contentTitle('grade'))}</title></svelte:head>
+<svelte:head>
+  <title>{tabTitle(contentTitle('grade'))}</title>
+</svelte:head>
 <svelte:window ondragentercapture={drag} ondragovercapture={drag} ondropcapture={drag} />
 
 <div class="grading stack loose">
@@ -73,10 +75,11 @@
             grading.text = text;
             grading.save();
           }
-        }></textarea>
+        }
+      ></textarea>
     </label>
     <div class="inline">
-      <button type="submit" class:primary={results === null}>{t().grade}</button>
+      <button type="submit" class={{ primary: results === null }}>{t().grade}</button>
       <button type="button" onclick={() => picker?.click()}>{t().chooseFiles}</button>
       {#each files as source (source)}
         <button
@@ -120,7 +123,9 @@
         {#each unusedByProblem(roster) as [problem, places] (problem)}
           <div class="callout stack">
             <ul class="bare">
-              {#each places as place, at (at)}<li><b>{placeOf(place, place.who)}</b></li>{/each}
+              {#each places as place, at (at)}
+                <li><b>{placeOf(place, place.who)}</b></li>
+              {/each}
             </ul>
             <p>{classReport()[problem]}</p>
           </div>
@@ -128,11 +133,9 @@
       </div>
     </section>
     {#if results !== null}
-      {#each homeworksOf(roster) as title (title)}<GradeTable
-          {roster}
-          {results}
-          homework={title}
-        />{/each}
+      {#each homeworksOf(roster) as title (title)}
+        <GradeTable {roster} {results} homework={title} />
+      {/each}
     {/if}
   {/if}
   <p class="muted">{homework().trust}</p>

@@ -6,7 +6,9 @@
   const { title, children }: { title: string; children: Snippet } = $props();
 </script>
 
-<svelte:head><title>{tabTitle(title)}</title></svelte:head>
+<svelte:head>
+  <title>{tabTitle(title)}</title>
+</svelte:head>
 
 <div class="stack loose">
   <h1

@@ -20,9 +20,7 @@
 </svg>
 {#each labels as { frame, name, tone, left, right, flipped }, place (place)}
   <div
-    class="step {tone}"
-    class:flipped
-    class:current={frame === current?.frame}
+    class={['step', tone, { flipped, current: frame === current?.frame }]}
     data-testid="timeline-step"
     style:left="{left}px"
     style:width="{right - left}px"
