@@ -1,5 +1,5 @@
 import { pairs, range } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import type { Wait } from '#engine/frame-times';
