@@ -47,8 +47,8 @@ test('the home page’s chapters and keys lead to the moments of its story @rest
   await section.getByRole('slider').scrollIntoViewIfNeeded();
   for (const [name, words] of [
     ['Commit', /advances the high watermark/],
-    ['ISR shrinks', /controller removes/],
-    ['ISR expands', /controller adds/],
+    ['ISR shrinks', /the ISR shrinks/],
+    ['ISR expands', /proposes a larger ISR/],
     ['Rejection', /controller rejects/],
   ] as const) {
     await section.getByRole('slider').press('End');
