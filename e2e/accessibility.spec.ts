@@ -29,7 +29,7 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
   await simulator.tab('Events');
   expect(await violationsInBothThemes(page, INSPECTOR), 'Events').toEqual([]);
   for (const [place, tabs] of [
-    [`${EXPERIMENT}/fence`, ['Invariants', 'Notes']],
+    [`${EXPERIMENT}/fence`, ['Invariants', 'Story']],
     ['#/kafka/leader-crash/36', ['Metrics', 'Client view']],
   ] as const) {
     await simulator.open(place);
@@ -220,26 +220,14 @@ test('forced colours keep the page usable', async ({ simulator, page }) => {
     expect(await violations(simulator.page)).toEqual([]);
   });
 
-  await test.step('forced colours tell the open tab, the detail level and the labels apart', async () => {
+  await test.step('forced colours tell the open tab and the labels apart', async () => {
     await simulator.open('#/kafka/slow-follower/38');
     await simulator.tab('Why');
     await page.mouse.move(0, 0);
-    const internalsColor = () =>
-      page
-        .getByRole('button', { name: 'Internals', exact: true })
-        .evaluate((button) => getComputedStyle(button).backgroundColor);
-    const released = await internalsColor();
-    await simulator.showDetail('Internals');
-    await page.mouse.move(0, 0);
-    expect(await internalsColor()).not.toBe(released);
-    await simulator.showDetail('Basic');
-    const underline = (open: boolean) =>
-      page
-        .getByRole('tab', { selected: open })
-        .evaluateAll((tabs) => tabs.map((tab) => getComputedStyle(tab).borderBottomColor));
-    const [shown] = await underline(true);
-    expect(shown).not.toBe('rgba(0, 0, 0, 0)');
-    expect(new Set(await underline(false))).toEqual(new Set(['rgba(0, 0, 0, 0)']));
+    const underlines = await page
+      .getByRole('tab')
+      .evaluateAll((tabs) => tabs.map((tab) => getComputedStyle(tab, '::after').borderBottomWidth));
+    expect(underlines).toEqual(['0px', '2px', '0px', '0px']);
     // No line is seen through a label: its fill is opaque.
     await simulator.open('#/kafka/slow-follower/20');
     const fills = await simulator.stage

@@ -110,7 +110,8 @@ test('Sandbox continues the last run, and My runs and New are there', async ({
   await button(page, 'New').click();
   await page.getByRole('menuitem', { name: 'MiniKafka' }).click();
   await expect(button(page, 'refresh_isr()')).toBeVisible();
-  await button(page, 'My runs').click();
+  await button(page, 'New').click();
+  await page.getByRole('menuitem', { name: 'My runs…' }).click();
   await button(page, /^Sandbox, Apache Kafka \d+ commands?$/).click();
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
 });

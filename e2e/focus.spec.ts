@@ -10,18 +10,12 @@ test('the focus returns from the inspector, the menus and the forms', async ({
   page,
 }) => {
   await simulator.stayPausedAfterActions();
-  await test.step('the inspector takes the focus when asked for, and returns it when closed', async () => {
+  await test.step('the inspector takes the focus when asked for, and keeps it on the way back to the story', async () => {
     await simulator.open(`${SLOW}/38`);
-    const why = simulator.caption.getByRole('button', { name: 'Why?' });
-    await why.press('Enter');
-    await expect(page.getByRole('tabpanel')).toBeFocused();
-    await page.getByRole('button', { name: 'Close the inspector' }).press('Enter');
-    await expect(why).toBeFocused();
     await simulator.press('w');
-    await expect(page.getByRole('tabpanel')).toBeFocused();
+    await expect(page.getByRole('tabpanel', { name: 'Why' })).toBeFocused();
     await simulator.press('Escape');
-    await expect(simulator.inspector).toBeHidden();
-    await expect(why).toBeFocused();
+    await expect(page.getByRole('tabpanel', { name: 'Story' })).toBeFocused();
   });
 
   await test.step('the ⋯ menu works by keyboard, and a dialog returns the focus to its button', async () => {
@@ -29,7 +23,7 @@ test('the focus returns from the inspector, the menus and the forms', async ({
     const more = page.getByRole('button', { name: 'More actions' });
     await more.press('Enter');
     await simulator.press('ArrowDown');
-    await expect(page.getByRole('button', { name: 'Space-time view' })).toBeFocused();
+    await expect(page.getByRole('button', { name: 'Export…' })).toBeFocused();
     await simulator.press('Escape');
     await expect(more).toHaveAttribute('aria-expanded', 'false');
     await expect(more).toBeFocused();

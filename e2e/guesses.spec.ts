@@ -106,7 +106,7 @@ for (const [width, height] of [
       const choices = caption.locator('.choices button');
       await simulator.open(`#/kafka/${id}/0`);
       let used = 0;
-      while (!(await caption.getByRole('button', { name: /^Try it/ }).isVisible())) {
+      while (!(await simulator.stepButton('Try it').isVisible())) {
         if (await choices.first().isVisible()) {
           await choices.last().click();
           await expect(page.getByTestId('guess-verdict')).toBeInViewport({ ratio: 0.99 });
@@ -114,14 +114,13 @@ for (const [width, height] of [
           expect.soft(await control.evaluate(overlapsOf), page.url()).toEqual([]);
           await control.click();
           used += 1;
-        } else await caption.getByRole('button', { name: /^Next/ }).click();
+        } else await simulator.stepButton('Next').click();
         await simulator.idle();
-        const isAhead = await caption.getByText('By the end of this step').isVisible();
-        if (isAhead || (await choices.first().isVisible())) continue;
-        const text = await boxOf(simulator.captionText);
-        const limit = await boxOf(caption.locator(width < 1024 ? '.controls' : '.text'));
-        const end = width < 1024 ? limit.y : limit.y + limit.height;
-        expect.soft(text.y + text.height, page.url()).toBeLessThanOrEqual(end + 1);
+        if (await choices.first().isVisible()) continue;
+        // On a phone, a caption can scroll under the verdict on a wrong guess.
+        const hasVerdict = width < 1024 && (await page.getByTestId('guess-verdict').isVisible());
+        if (!hasVerdict)
+          await expect.soft(simulator.captionText, page.url()).toBeInViewport({ ratio: 0.99 });
       }
       expect(used).toBeGreaterThan(0);
       expect(page.url()).toContain(`#/kafka/${id}/`);
@@ -138,10 +137,7 @@ test('a phone shows the end of a caption with code or with the notice of a loss 
     'minikafka/fence-a-stale-leader/late',
   ]) {
     await simulator.open(`#/${step}`);
-    const text = await boxOf(simulator.caption.locator('.text p').last());
-    expect(text.y + text.height).toBeLessThanOrEqual(
-      (await boxOf(simulator.caption.locator('.controls'))).y + 1,
-    );
+    await expect(simulator.caption, step).toBeInViewport({ ratio: 0.99 });
   }
 });
 

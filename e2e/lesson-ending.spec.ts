@@ -69,8 +69,8 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await crash(learner, 2);
   await choose('Run the clock');
   await expect(conclusion).toContainText('because');
-  await choose('Show a hint');
-  await choose('Show the solution');
+  for (const name of ['Show a hint', 'Show the solution'])
+    await conclusion.getByRole('button', { name }).click();
   await expect(learner.page.getByTestId('hint')).toContainText(/start broker 2/i);
   await expect(conclusion).toBeInViewport({ ratio: 1 });
   await choose('Try again');
@@ -89,7 +89,7 @@ test('a MiniKafka lesson ends on its takeaway, and then gets a challenge', async
 }) => {
   const editor = page.getByTestId('editor');
   const button = (name: string) => editor.getByRole('button', { name, exact: true });
-  const choice = (name: string) => simulator.caption.getByRole('button', { name });
+  const choice = (name: string) => simulator.stepButton(name);
   await simulator.open('#/library');
   const lesson = {
     modelId: 'minikafka',

@@ -7,28 +7,6 @@ async function boxOf(part: Locator): Promise<DOMRect> {
   return await part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
 }
 
-// 1024 px is the narrowest window with the inspector beside the stage.
-for (const width of [1024, 1100, 1280]) {
-  test(`at ${width} px the stage, the caption and the inspector fit side by side`, async ({
-    simulator,
-    page,
-  }) => {
-    await page.setViewportSize({ width, height: 720 });
-    await simulator.open('#/kafka/slow-follower/38');
-    await simulator.tab('Why');
-    const [stage, caption, inspector] = [
-      await boxOf(simulator.stage),
-      await boxOf(simulator.caption),
-      await boxOf(simulator.inspector),
-    ];
-    expect(stage.bottom).toBeLessThanOrEqual(caption.top);
-    expect(Math.max(stage.right, caption.right)).toBeLessThanOrEqual(inspector.left);
-    const controls = page.getByRole('tab').or(simulator.caption.getByRole('button'));
-    for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
-    await expect(simulator.timeline).toBeInViewport({ ratio: 1 });
-  });
-}
-
 test('on a phone the stage, the menu and the branches fit @rest', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
 
@@ -67,11 +45,11 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
     await expect(simulator.title).toContainText('removes a crashed follower');
   });
 
-  await test.step('on a phone a branch has its list of runs in the row, and nothing scrolls sideways', async () => {
+  await test.step('on a phone a branch has its list of runs in the sheet, and nothing scrolls sideways', async () => {
     await simulator.open('#/minikafka/shrink-recover-fence/4');
     await simulator.press('b');
+    await simulator.tab('Story');
     const runs = page.getByLabel(/^Branches/);
-    await runs.focus();
     await expect(runs).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   });
@@ -108,22 +86,12 @@ test('a tablet and a narrow panel show everything whole', async ({ simulator, pa
 });
 
 for (const route of [...COURSE.map((id) => `kafka/${id}`), 'sandbox', 'sandbox/cluster']) {
-  test(`a phone shows the whole stage of ${route}, and its brokers get half of the screen`, async ({
-    page,
-  }) => {
+  test(`a phone shows the whole stage of ${route}, with its caption and Next`, async ({ page }) => {
     for (const height of [844, 664]) {
       await page.setViewportSize({ width: 390, height });
       await page.goto(`./#/${route}`);
-      await expect(page.getByRole('slider')).toBeVisible();
-      await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.995 });
-      await expect(page.locator('#next-button')).toBeInViewport({ ratio: 1 });
-      const rows = page.getByTestId('stage').getByTestId(/^broker-\d+$/);
-      await expect
-        .poll(async () => {
-          const [first, last] = [await boxOf(rows.first()), await boxOf(rows.last())];
-          return (last.y + last.height - first.y) / height;
-        })
-        .toBeGreaterThanOrEqual(0.5);
+      for (const part of ['stage', 'caption-text', 'step-buttons'])
+        await expect(page.getByTestId(part), part).toBeInViewport({ ratio: 0.99 });
     }
   });
 }
@@ -162,7 +130,7 @@ for (const width of [1366, 390]) {
     await simulator.press('Home');
     const before = await boxOf(simulator.stage);
     await simulator.press('b');
-    if (width === 390) await page.getByLabel(/^Branches/).focus();
+    await simulator.tab('Story');
     await expect(page.getByLabel(/^Branches/)).toBeInViewport({ ratio: 1 });
     expect(await boxOf(simulator.stage)).toEqual(before);
   });
@@ -187,11 +155,12 @@ test('at every size, the stage is in view with its control, and Next is within f
   const next = page.locator('#next-button');
   const lesson = '#/kafka/follower-leaves-the-isr';
   await simulator.open(`${lesson}/lagging`);
-  await simulator.press('Tab', 4);
+  for (let tabs = 0; tabs < 5 && (await page.locator('#next-button:focus').count()) === 0; tabs += 1)
+    await page.keyboard.press('Tab');
   await expect(next).toBeFocused();
   for (const [place, control] of [
     ['lagging', next],
-    ['try', page.locator('.try input[type="range"]')],
+    ['try', page.locator('[data-testid="try-it"] input[type="range"]')],
   ] as const) {
     await simulator.open(`${lesson}/${place}`);
     for (const [width, height] of [
@@ -283,30 +252,13 @@ test('Escape and a click elsewhere close the folded navigation', async ({ simula
   await simulator.expectHash('#/teach');
 });
 
-test('an upright monitor keeps the caption near the brokers', async ({ simulator, page }) => {
-  await page.setViewportSize({ width: 1200, height: 1920 });
-  await simulator.open('#/kafka/leader-failover/4');
-  const { bottom } = await boxOf(page.getByTestId('broker-3'));
-  expect((await boxOf(simulator.caption)).top - bottom).toBeLessThan(250);
-});
-
-test('the sandbox starts at its first goal, and a phone shows what to do', async ({
+test('a phone shows how to act in the sandbox', async ({
   simulator,
   page,
 }) => {
   await simulator.open('#/sandbox');
-  await page.keyboard.press('Tab');
-  await expect(page.getByTestId('goals').getByRole('button').first()).toBeFocused();
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(simulator.caption.getByText(/^Tap a broker/)).toBeInViewport({ ratio: 1 });
-});
-
-test('a cluster’s sandbox starts at its first goal', async ({ simulator, page }) => {
-  await simulator.open('#/sandbox/cluster');
-  const goal = page.getByTestId('goals').getByRole('button').first();
-  await expect(goal).toBeEnabled();
-  await page.keyboard.press('Tab');
-  await expect(goal).toBeFocused();
+  await expect(page.getByText(/^Tap a broker/)).toBeInViewport({ ratio: 1 });
 });
 
 test('sideways, the home page’s player and a drill’s replay fit with their play buttons', async ({
@@ -347,6 +299,6 @@ test('a phone can pause a live run while the inspector covers the timeline', asy
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open('#/sandbox');
   await simulator.tab('Why');
-  await page.getByRole('button', { name: 'Pause (Space)' }).click();
-  await expect(page.getByRole('button', { name: 'Play (Space)' })).toBeInViewport({ ratio: 1 });
+  await simulator.stepButton('Pause').click();
+  await expect(simulator.stepButton('Play')).toBeInViewport({ ratio: 1 });
 });

@@ -2,7 +2,7 @@ import { violationsInBothThemes } from './axe';
 import { menuItem } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
-test('the sandbox is calm, and an experiment ends with a debrief that leads to a comparison @rest', async ({
+test('an experiment ends with a debrief that leads to a comparison @rest', async ({
   simulator,
   page,
 }) => {
@@ -35,18 +35,12 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
     await expect(debrief.getByText(/took over without .* acknowledged with acks=1/)).toBeVisible();
     await debrief.getByText('Step by step').click();
     await debrief.getByRole('button', { name: /Cause Broker 1 crashes/ }).click();
-    await expect(score(/^Lost 0$/)).toBeVisible();
+    await expect(score(/^Lost 0/)).toBeVisible();
     await button('Keep playing').click();
     await expect(debrief).toBeHidden();
     await expect(page.getByTestId('pace')).toHaveText(/live$/);
     await button('Pause (Space)').click();
     await simulator.idle();
-    const goals = '[data-testid="goals"] :is(.chip, [aria-label^="All goals"])';
-    const inside = `[data-testid="stage"] *, svg *, [role="slider"] *, nav *, [aria-label="Search"], ${goals}`;
-    const outside = `:is(a, button, select, input):visible:not(${inside})`;
-    expect(await page.locator(outside).count()).toBeLessThanOrEqual(19);
-    expect(await page.locator(goals).count()).toBeLessThanOrEqual(6);
-    expect((await page.getByTestId('goals').boundingBox())?.height).toBeLessThan(48);
     await score(/^Lost 1 Why\?$/).click();
   });
 

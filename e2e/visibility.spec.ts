@@ -51,14 +51,14 @@ test('on a phone the takeaway closes the inspector, and nothing has a halo under
   await simulator.tab('Why');
   await page.locator('#next-button').press('Enter');
   await expect(simulator.caption).toContainText('Takeaway:');
-  await expect(simulator.inspector).toBeHidden();
+  await expect(page.getByRole('tablist')).toBeHidden();
   await expect(halo).toHaveCount(0);
 });
 
 test('on a phone nothing covers the stage or leaves the screen', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
 
-  await test.step('on a phone the inspector is a sheet between the stage and the buttons', async () => {
+  await test.step('on a phone the inspector is a sheet that keeps the buttons', async () => {
     await simulator.open(ASKED);
     await simulator.tab('Events');
     await expect(simulator.inspector).toBeInViewport({ ratio: 1 });
@@ -137,8 +137,8 @@ test('bars and messages leave the stage and the branches in view', async ({ simu
   });
 });
 
-test('long texts fit the top bar and the inspector', async ({ simulator, page }) => {
-  await test.step('the top bar has room for the whole title', async () => {
+test('long texts fit the side column', async ({ simulator, page }) => {
+  await test.step('the side column has room for the whole title', async () => {
     await simulator.open('#/kafka/two-truncation-rounds/76');
     for (const width of [1366, 1280, 1200, 1024]) {
       await page.setViewportSize({ width, height: 720 });
@@ -165,10 +165,10 @@ test('long texts fit the top bar and the inspector', async ({ simulator, page })
     expect(await simulator.frame()).toBe(76);
   });
 
-  await test.step('the notes keep the current step in view', async () => {
+  await test.step('the story keeps the current step in view', async () => {
     await simulator.open('#/kafka/frozen-leader/0');
     await simulator.tab('Story');
     await simulator.press('End');
-    await expect(page.getByTestId('notes').locator('[aria-current]')).toBeInViewport();
+    await expect(simulator.caption).toBeInViewport();
   });
 });

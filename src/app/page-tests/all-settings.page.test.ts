@@ -19,7 +19,7 @@ import {
 const START = 'Start a run with these settings';
 
 async function openDialog(): Promise<void> {
-  await click(button(/^Settings/));
+  await click(button('Change'));
   await click(menuItem(/^All settings/));
 }
 

@@ -1,6 +1,6 @@
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { button, byRole, cancelDialog, click, command, commandForm, dialog, expectAbsent, expectSentence, expectText, field, fill, find, frame, idle, leaveLearn, link, load, open, openLearn, press, reload, savedFile, sentence, tab, textOf, upload } from '../testing/user';
+import { button, byRole, cancelDialog, click, command, commandForm, dialog, expectAbsent, expectSentence, expectText, field, fill, find, frame, idle, leaveLearn, link, load, more, open, openLearn, press, reload, savedFile, sentence, tab, textOf, upload } from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const START = 'Start a run with these settings';
@@ -11,7 +11,7 @@ test('a command in the middle starts a branch and keeps both futures', async () 
   await expectText('title', 'Branch 1');
   await expectSentence('“mine”');
   await click(button('Back to the lesson'));
-  await expectText('title', /^MiniKafka 6\.1/);
+  await expectText('title', /^ISR changes and leader epochs in MiniKafka$/);
   await press('End');
   expect(frame()).toBe(10);
   await click(button(/^Branch 1/, openLearn()));
@@ -30,7 +30,7 @@ test('a command at the end of a branch continues it, and the open run can be del
   await click(button('Delete', dialog()));
   await expect.poll(() => remove).not.toBeInTheDocument();
   await leaveLearn();
-  await expectText('title', /^MiniKafka 6\.1 · ISR changes and leader epochs in MiniKafka$/);
+  await expectText('title', /^ISR changes and leader epochs in MiniKafka$/);
 });
 
 test('branch controls appear with the first branch and switch between the runs', async () => {
@@ -38,14 +38,14 @@ test('branch controls appear with the first branch and switch between the runs',
   expect(screen.queryByLabelText(/^Branches/)).toBeNull();
   await press('b');
   await expectText('title', 'Branch 1');
-  const original = await button(/^Open “Original run”/);
-  const divergesAfter = Number(/\d+$/.exec(original.getAttribute('aria-label') ?? '')?.[0]);
-  await click(original);
+  await press('Home');
+  await fill(field(/^Branches/), 'Original run');
   expect(textOf(await find('title'))).not.toContain('Branch 1');
-  const list = await field(/^Branches/);
-  await fill(list, textOf(list.querySelectorAll('option')[1]));
+  expect(frame()).toBe(25);
+  await press('Home');
+  await fill(field(/^Branches/), textOf((await field(/^Branches/)).querySelectorAll('option')[1]));
   await expectText('title', 'Branch 1');
-  expect(frame()).toBe(divergesAfter);
+  expect(frame()).toBe(25);
 });
 
 test('a form says what would happen, and rejects invalid input with the reason', async () => {
@@ -60,7 +60,7 @@ test('a form says what would happen, and rejects invalid input with the reason',
 
 test('a settings error disappears when the form changes or a newer message appears', async () => {
   await open(EXPERIMENT);
-  await tab('Config');
+  await more('Configuration…');
   const minIsr = await field('min.insync.replicas', 'config');
   await fill(minIsr, '0');
   await click(button(START, 'config'));
@@ -73,17 +73,16 @@ test('a settings error disappears when the form changes or a newer message appea
   await fill(minIsr, '0');
   await click(button(START, 'config'));
   await find('failure');
+  await cancelDialog();
   await press('u');
   await expectText('message', 'nothing happens until the next command');
   await expectAbsent('failure');
 });
 
-test('restarting the cluster is a command, and the page says how it differs from a reload', async () => {
+test('restarting the cluster is a command, which a reload keeps', async () => {
   await open(`${EXPERIMENT}/append`);
   await command('restart cluster');
   await expectSentence('The cluster restarts');
-  await tab('Notes');
-  await expectText('notes', 'survive a page reload');
   await tab('Why');
   const before = sentence();
   await reload();
@@ -93,7 +92,7 @@ test('restarting the cluster is a command, and the page says how it differs from
 test('exercise 1: near and timely is not enough', async () => {
   await open('#/library');
   await startExercise(1);
-  await tab('Config');
+  await more('Configuration…');
   await fill(field('maximum offset lag', 'config'), '1');
   await fill(field('min.insync.replicas', 'config'), '1');
   await click(field('Replay the same commands', 'config'));
@@ -107,7 +106,7 @@ test('exercise 1: near and timely is not enough', async () => {
 test('exercise 2: with min.insync.replicas 1 the second append gets an offset', async () => {
   await open('#/library');
   await startExercise(2);
-  await tab('Config');
+  await more('Configuration…');
   await fill(field('min.insync.replicas', 'config'), '1');
   await click(button(START, 'config'));
   await expectText('title', 'min.insync.replicas 1');
@@ -150,12 +149,12 @@ test('exercise 3 opens its scenario from any run, and says when it is solved @fu
   await expectText(openLearn(), '1 of 3 solved');
 });
 
-test('an exercise’s task takes the caption’s place until it is left', async () => {
+test('an exercise’s task stays beside the story until it is left', async () => {
   await open('#/library');
   await startExercise(1);
   await reload();
   await press('End');
-  expect(await find('caption')).toContainElement(await find('task'));
+  expect(await find('inspector')).toContainElement(await find('task'));
   await click(button('Hint and answer', 'task'));
   await expectText(dialog(), 'Hint');
   await cancelDialog();

@@ -26,7 +26,7 @@ test('a setting that starts a new run says so, and offers the way back', async (
   await open('#/sandbox');
   await command('crash', { Process: '2' });
   const { hash } = location;
-  await click(button(/^Settings/));
+  await click(button('Change'));
   await click(menuItem(/^1 partition/));
   await click(menuItem(/^2 partitions/));
   await expectText('message', 'A new run has started');

@@ -75,7 +75,7 @@ test('the home page leads to a cluster in one click', async () => {
 test('the Settings dialog gives the producer a key for each new partition @full', async () => {
   stayPausedAfterActions();
   await open('#/sandbox');
-  await click(button(/^Settings/));
+  await click(button('Change'));
   await click(menuItem(/^All settings/));
   await click(within(await dialog()).findByText('Cluster'));
   await fill(field(/^partitions/), '2');

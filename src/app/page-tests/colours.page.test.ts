@@ -25,6 +25,6 @@ test('after a failover in the sandbox, epochs have colours of their own with and
     await more('Space-time view');
     await expect.poll(async () => (await huesIn('stage')).at(-1)).toBe('e1');
     await click(button('Stage'));
-    await click(button(/Internals/));
+    await more(level === 'Basic' ? 'Show the internals' : 'Hide the internals');
   }
 });

@@ -29,7 +29,7 @@ test('a verdict stands above its step, and takes no press of its own', async () 
   expect(frame()).toBe(7);
   expect(await button(/^Next/, 'step-buttons')).toHaveFocus();
   await back();
-  expect((await find('caption')).contains(document.activeElement)).toBe(true);
+  expect(await button(/Back/, 'step-buttons')).toHaveFocus();
   await click(button('{1, 2}', 'caption'));
   await expectText('guess-verdict', /^✓ Correct: \{1, 2\}\.$/);
   await next();
@@ -131,7 +131,7 @@ test('the last objective leads to the experiment, which has no clock and leads t
   await open('#/minikafka/restart-and-promote/empty');
   await next();
   await click(button(/^Next lesson/));
-  await expectText('title', /^MiniKafka 6\.1 /);
+  await expectText('run-number', /^6\.1$/);
   expect(textOf(await find('clock'))).toBe('');
   await press('End');
   await next();

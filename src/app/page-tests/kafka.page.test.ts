@@ -1,34 +1,7 @@
 import { fireEvent, within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
 import { expectNumbers } from '../testing/metrics';
-import {
-  act,
-  button,
-  byRole,
-  cancelDialog,
-  click,
-  command,
-  commandForm,
-  expectAbsent,
-  expectSentence,
-  expectText,
-  field,
-  fill,
-  find,
-  frame,
-  lastFrame,
-  menuItem,
-  more,
-  open,
-  press,
-  pressOn,
-  reload,
-  sentence,
-  stayPausedAfterActions,
-  tab,
-  textOf,
-  upload,
-} from '../testing/user';
+import { act, button, byRole, cancelDialog, click, command, commandForm, expectAbsent, expectSentence, expectText, field, fill, find, frame, lastFrame, menuItem, more, open, press, pressOn, reload, sentence, stayPausedAfterActions, tab, textOf, upload } from '../testing/user';
 
 beforeEach(stayPausedAfterActions);
 
@@ -160,7 +133,7 @@ test('dropping a message changes the outcome of the run @full', async () => {
 
 test('changed settings start a new run, and an invalid one is reported at its field', async () => {
   await newSandbox();
-  await tab('Config');
+  await more('Configuration…');
   const timeout = await field('broker.session.timeout.ms', 'config');
   const start = await button('Start a run with these settings', 'config');
   await fill(timeout, '1');
@@ -321,7 +294,7 @@ test('a run that was started in the sandbox reopens at its URL', async () => {
 test('failing the larger of two zones by keyboard loses the quorum @full', async () => {
   localStorage.clear();
   await open('#/sandbox');
-  await pressOn(button('Settings', byRole('banner')), 'Enter');
+  await pressOn(button('Change'), 'Enter');
   await pressOn(menuItem('No zones'), 'Enter');
   await pressOn(menuItem(/^2 zones, controllers on the brokers/), 'Enter');
   await expectText('controller-card', '3 of 3 voters up');

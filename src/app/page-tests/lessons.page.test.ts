@@ -1,26 +1,6 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import {
-  act,
-  all,
-  button,
-  click,
-  expectAbsent,
-  expectSentence,
-  expectText,
-  find,
-  frame,
-  lastFrame,
-  openLearn,
-  link,
-  load,
-  open,
-  press,
-  reload,
-  sentence,
-  tab,
-  textOf,
-} from '../testing/user';
+import { act, all, button, click, expectAbsent, expectSentence, expectText, find, frame, lastFrame, link, load, more, open, openLearn, press, reload, sentence, tab, textOf } from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const LESSON = '#/kafka/slow-follower';
@@ -170,7 +150,7 @@ test('the inspector and the detail level stay as the user left them @full', asyn
   await open(`${LESSON}/38`);
   await expectAbsent('inspector');
   expect(textOf(await find('stage'))).not.toContain('(ELR)');
-  await click(button('Internals'));
+  await more('Show the internals');
   await tab('Why');
   await reload();
   await find('why');
@@ -210,7 +190,7 @@ test('only in Internals, a violated invariant leads to its frame', async () => {
   await press('End');
   await tab('Why');
   expect(document.body.innerHTML).not.toMatch(/invariant|violat/i);
-  await click(button('Internals'));
+  await more('Show the internals');
   await click(button(/invariants? violated/, 'caption'));
   await expectText('invariants', /MiniKafka is a simplified model.*have been lost/);
   await click(button(/^Go to frame/, 'inspector'));
@@ -219,7 +199,7 @@ test('only in Internals, a violated invariant leads to its frame', async () => {
 
 test('Why gives the reason behind a step, and is not offered where it has none', async () => {
   await open('#/kafka/follower-leaves-the-isr/24');
-  await click(button('Why?', 'caption'));
+  await tab('Why');
   await expectText('why', /Broker 3.*replica\.lag\.time\.max\.ms/);
   expect(textOf(await find('why'))).not.toContain(textOf(await find('caption-text')).slice(0, 30));
   await press('Home');

@@ -3,7 +3,7 @@ import { expect, test, onTestFinished, vi } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { readSubject } from '#files/single-file';
 import { sampled } from '#testing/sweep';
-import { all, button, byRole, click, emptyProfile, expectText, field, fill, find, link, load, more, open, press, pressOn, reload, savedFile, textOf, upload, valueOf } from '../testing/user';
+import { all, button, byRole, click, emptyProfile, expectText, field, fill, find, link, load, open, press, pressOn, reload, savedFile, textOf, upload, valueOf } from '../testing/user';
 import { savedWork } from '../ui/saved-work/store.svelte';
 
 const APPEND = 'The leader appends “one”';
@@ -132,7 +132,7 @@ test('an HTML file has the notes only if they are ticked in this dialog', async 
   });
   await make();
   for (const withNotes of [true, false]) {
-    await more('Export…');
+    await click(button('Export…'));
     expect(await field(/^With my notes/)).not.toBeChecked();
     if (withNotes) await click(field(/^With my notes/));
     await click(button('Export'));
@@ -175,7 +175,7 @@ test('slides are added and edited, travel in a link, and stay plain text @full',
   await emptyProfile();
   await load(address);
   await expect.poll(stepNames).toEqual([TITLE, ...ORDER, '<i>Sum</i>']);
-  await more('Export…');
+  await click(button('Export…'));
   await click(field('Handout'));
   await click(link('Open the handout'));
   await expect.poll(() => all('slide').map(textOf).at(-1)).toMatch(/^<i>Sum<\/i>\s*\*\*One/);

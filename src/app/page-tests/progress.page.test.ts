@@ -187,8 +187,8 @@ describe('an exercise', () => {
     await start(1);
     await call('Raise the lag limit in a new run');
     const { hash } = location;
-    await click(button(/^New/));
-    await click(menuItem(/MiniKafka/));
+    await open('#/sandbox');
+    await find('goals');
     expect(all('task')).toEqual([]);
     await start(2);
     await open(hash);

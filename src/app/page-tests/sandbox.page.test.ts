@@ -31,6 +31,7 @@ test('a shared sign restores one link if its broker has another faulty link', as
 test('the hint for a goal that has been met does not return in a new run', async () => {
   await click(button(/^Goal \d of|^All done/));
   await click(menuItem('Goal not met yet: Elect a leader'));
+  await click(button('Hint', 'goals'));
   await find('goal-hint');
   await click(button('Crash broker 1'));
   await command('advance clock', { Milliseconds: '20000' });
@@ -43,7 +44,7 @@ test('the hint for a goal that has been met does not return in a new run', async
   await menuItem('Goal met: Elect a leader');
 });
 
-test('Settings shows Kafka’s name for a setting', async () => {
-  await click(button(/^Settings/));
+test('Change shows Kafka’s name for a setting', async () => {
+  await click(button('Change'));
   await expectText('menu', 'unclean.leader.election.enable');
 });

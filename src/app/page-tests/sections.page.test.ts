@@ -45,16 +45,13 @@ test('Teach embeds the chosen lesson, and edits a copy', async () => {
   await find('editor');
 });
 
-test('the inspector has five tabs, and the menu links only to forms of the open run', async () => {
+test('the inspector has four tabs, and the menu links only to forms of the open run', async () => {
   await open('#/kafka/slow-follower/proposed');
-  await more('Show the internals');
-  await tab('Why');
   expect([...document.querySelectorAll('[role="tab"]')].map(textOf)).toEqual([
+    'Story',
     'Why',
-    'Events',
-    'Metrics',
     'Logs',
-    'Configuration',
+    'Metrics',
   ]);
   await click('more');
   expect(targetsIn(await find('more-menu'))).toEqual([

@@ -22,7 +22,7 @@ async function menuText(): Promise<string> {
   return text;
 }
 
-test('the sandbox’s top bar has only the run’s controls beside the navigation, and names the model once', async () => {
+test('the sandbox’s top bar has only the run’s controls beside the navigation', async () => {
   await open('#/sandbox');
   const bar = await topBar();
   const navigation = 'nav, [aria-label="Sections of the site"]';
@@ -30,16 +30,12 @@ test('the sandbox’s top bar has only the run’s controls beside the navigatio
   const names = others.map((each) => each.getAttribute('aria-label') ?? textOf(each));
   expect(names).toEqual([
     'isrscope',
-    'Undo',
-    'My runs',
     'New',
-    'Settings',
     'Share',
     'Present',
     'Search',
     'More actions',
   ]);
-  expect(textOf(bar)).toContain('Sandbox, Apache Kafka 4.4');
   expect(within(bar).queryByRole('button', { name: 'Export…' })).toBeNull();
   expect(await menuText()).toContain('Export…');
 });
@@ -47,8 +43,7 @@ test('the sandbox’s top bar has only the run’s controls beside the navigatio
 test('the menu undoes and redoes a command, and offers each only when it is possible', async () => {
   stayPausedAfterActions();
   await open('#/kafka/slow-follower/proposed');
-  await button('Export…', topBar());
-  expect(await menuText()).not.toMatch(/Undo|Redo|Export/);
+  expect(await menuText()).not.toMatch(/Undo|Redo/);
   await command('crash', { Process: '2' });
   expect(await menuText()).not.toContain('Redo');
   await more('Undo: crash');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { all, click, expectText, field, link, more, open, press, textOf, upload } from '../testing/user';
+import { all, button, click, expectText, field, link, open, press, textOf, upload } from '../testing/user';
 
 const scenarioId = 'acks-and-min-isr';
 
@@ -20,7 +20,7 @@ test('a playlist’s handout shows a Try it among the lesson’s steps', async (
   }));
   await open('#/playlists');
   await upload(field('Open a talk file'), 'talk.json', JSON.stringify({ items }));
-  await more('Export…');
+  await click(button('Export…'));
   await click(field('Handout'));
   await click(link('Open the handout'));
   await expect.poll(() => document.querySelectorAll('figure').length).toBe(3);

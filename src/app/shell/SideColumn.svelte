@@ -5,7 +5,7 @@
   import debriefTexts from '#texts/debrief';
   import t from '#texts/shell';
   import type { RunInfo } from '#worker/protocol/index';
-  import { ENTRY_LOOKS } from '../drawing';
+  import { ENTRY_LOOKS, PlayButton } from '../drawing';
   import { captionText } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
   import HarmAlerts from '../features/story/HarmAlerts.svelte';
@@ -35,7 +35,7 @@
     readonly next?: StoryButton | undefined;
   }
   const { run, inspector, head, links, request, alerts = 'all', back, ...given }: Props = $props();
-  const { session, caption, prompts, debriefing, openFolds } = getRunContext();
+  const { session, player, caption, prompts, debriefing, openFolds } = getRunContext();
   const parts = $derived(investigate.module);
 
   const isDebriefing = $derived(debriefing.shown !== null && parts !== null);
@@ -163,6 +163,8 @@
           {#if isFolded}<List />{:else}<ChevronDown />{/if}
         </button>
       {/if}
+      <!-- The sheet covers the timeline. -->
+      {#if compact.current && !isFolded}<PlayButton {player} />{/if}
     </StepButtons>
   </div>
 </section>
@@ -194,6 +196,7 @@
     padding-top: var(--space-2);
   }
   .foot {
+    --play-size: 44px;
     padding: 0 var(--side-padding) var(--side-gap);
   }
   .foot > :global(:last-child),

@@ -17,8 +17,13 @@
     if (draft.config === null) return;
     const from = keepCommands ? run.scenarioId : null;
     commands.create(draft.config, from, draft.titled(from === null ? t().myRun : run.title));
-    onclose();
   }
+
+  // The dialog stays until the new run is open, since the worker can reject a value.
+  const openedOn = untrack(() => run.runId);
+  $effect(() => {
+    if (run.runId !== openedOn) onclose();
+  });
 </script>
 
 <Dialog title={t().dialogTitle} {onclose}>

@@ -31,6 +31,8 @@
     {#if parts !== null}<parts.Branches {run} />{/if}
   {/snippet}
   {#snippet request()}
+    <!-- A small stage shows a broker's controls only once it is tapped. -->
+    {#if compact.current && run.isEphemeral}<p class="tap">{t().tapToAct}</p>{/if}
     {#if parts !== null}
       <parts.FullNotice {run} />
       <parts.Goal {run} met={progress.metGoals} />
@@ -45,6 +47,9 @@
     font-size: var(--text-xs);
     font-weight: 600;
     line-height: 24px;
+  }
+  .tap {
+    color: var(--accent);
   }
   h1 {
     overflow: hidden;

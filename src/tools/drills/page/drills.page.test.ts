@@ -123,7 +123,7 @@ test('homework goes from a teacher to a student and back', async () => {
   await click(button(/^Show a hint/, 'caption'));
   await act('broker-2', /^Pause/);
   await click(link('Back to the homework'));
-  const attempt = (await link(/Back to Lesson 2/)).getAttribute('href') ?? '';
+  const attempt = (await link(/Back to How a record gets committed/)).getAttribute('href') ?? '';
   await click(button('Leader failover'));
   await find('homework-banner');
   const tasks = [
@@ -300,7 +300,7 @@ describe('with two names', () => {
     await beginChallenge('Ana');
     if (isSolved) await finishChallenge();
     await rename('Bo', 'Change the name');
-    await click(link(/Back to Lesson 2/));
+    await click(link(/Back to How a record gets committed/));
     await find('homework-banner');
     if (!isSolved) await finishChallenge();
     const attempt = location.hash;
