@@ -29,12 +29,11 @@
 
 <ol class="bare" aria-label={t().stepsName}>
   {#each steps.slice(from, to) as step, place (step.key)}
-    {@const index = from + place}
-    {@const name = nameOf(step, index)}
-    {@const isCurrent = index === at && askedFor === null}
+    {const index = $derived(from + place)}
+    {const name = $derived(nameOf(step, index))}
+    {const isCurrent = $derived(index === at && askedFor === null)}
     <li
-      class:reached={index <= at}
-      class:begins={step.begins !== null && place > 0}
+      class={{ reached: index <= at, begins: step.begins !== null && place > 0 }}
       style:flex-grow={lengthOf(step)}
     >
       {#if step.isAsked}

@@ -64,7 +64,7 @@
   <section class="timeline" aria-label={t().timeline} data-testid="timeline-area">
     <RunTimeline editsFaults thin={compact.current} />
   </section>
-  <div class="side" class:sheet={inspector.isOpen || editedLesson !== null}>
+  <div class={['side', { sheet: inspector.isOpen || editedLesson !== null }]}>
     {#if editedLesson !== null}
       {#key editedLesson}
         <section

@@ -45,13 +45,13 @@
   }
 </script>
 
-<ol class="bare" class:thin aria-label={t().chaptersName}>
+<ol class={['bare', { thin }]} aria-label={t().chaptersName}>
   {#each pieces as piece, at (piece.from)}
-    {@const { kind, left, right } = piece}
-    {@const end = piece.step?.frame ?? piece.to}
+    {const { kind, left, right } = $derived(piece)}
+    {const end = $derived(piece.step?.frame ?? piece.to)}
     {#if end > shownTo}
-      {@const before = pieces[at - 1]}
-      {@const start = before?.kind === 'gap' ? before.left : left}
+      {const before = $derived(pieces[at - 1])}
+      {const start = $derived(before?.kind === 'gap' ? before.left : left)}
       <!-- A blank chapter covers its gap, because a wait is news too. -->
       {#if kind !== 'gap'}
         <li
@@ -68,10 +68,9 @@
         {/if}
       </li>
     {:else}
-      {@const { Icon, tone, name, label } = lookOf(piece)}
+      {const { Icon, tone, name, label } = $derived(lookOf(piece))}
       <li
-        class="block reached tone-{tone}"
-        class:unnamed={label === undefined}
+        class={['block reached', `tone-${tone}`, { unnamed: label === undefined }]}
         data-testid="chapter"
         aria-label={name}
         aria-current={end === current ? 'step' : undefined}

@@ -57,16 +57,23 @@
   tabindex="-1"
   {@attach takeFocus}
 >
-  {#if among !== null && among.count > 1}<p class="kicker">
+  {#if among !== null && among.count > 1}
+    <p class="kicker">
       {t().caseOf(among.number, among.count)}
-    </p>{/if}
+    </p>
+  {/if}
   <h2 id="debrief-outcome">{headline}</h2>
   <p class="muted" aria-live="polite">
-    {#if account?.mechanism}{account.mechanism}
-    {:else if account === null && isBusy}{t().findingCauses}{/if}
+    {#if account?.mechanism}
+      {account.mechanism}
+    {:else if account === null && isBusy}
+      {t().findingCauses}
+    {/if}
   </p>
   <div class="stack" role="status">
-    {#if account?.recovery}<p><b>{account.recovery}</b></p>{/if}
+    {#if account?.recovery}
+      <p><b>{account.recovery}</b></p>
+    {/if}
     {#if remedy !== null}
       <p><b>{remedy.effect}</b> <span class="muted">{remedy.price}</span></p>
     {:else if account !== null && isBusy}
@@ -75,7 +82,7 @@
   </div>
   <div class="inline">
     {#if remedy !== null && session.run !== null}
-      {@const [run, { changes, label }] = [session.run, remedy]}
+      {const [run, { changes, label }] = $derived([session.run, remedy])}
       <button
         type="button"
         onclick={() => {

@@ -201,11 +201,13 @@
 />
 
 <main
-  class:beside
-  class:projected={isProjected}
-  class:resizes={given.resizes}
-  class:staged={embedding.has('stage')}
-  class:below={embedding.has('panel') && !beside}
+  class={{
+    beside,
+    projected: isProjected,
+    resizes: given.resizes,
+    staged: embedding.has('stage'),
+    below: embedding.has('panel') && !beside,
+  }}
   aria-label={t().embeddedScenario}
   data-idle={idle ? 'true' : undefined}
   data-testid="embed"
@@ -229,7 +231,8 @@
   {#if run === null}
     <p class="loading" role="status">
       {#if !embedding.needsReload}
-        {embedding.problems.length > 0 ? t().nothingToShow : shellTexts().openingTheCluster}{/if}
+        {embedding.problems.length > 0 ? t().nothingToShow : shellTexts().openingTheCluster}
+      {/if}
     </p>
   {:else if isProjected}
     <ChunkOutlet chunk={projector}>
@@ -250,7 +253,7 @@
           {/if}
         </section>
         {#if run.kind === 'tryIt'}
-          {@const { tryIt } = run}
+          {const { tryIt } = $derived(run)}
           <div class="try">
             <ChunkOutlet chunk={tryPanel}>
               {#snippet children({ default: TryPanel })}<TryPanel {tryIt} isCompact />{/snippet}

@@ -21,7 +21,7 @@
     </p>
     <!-- A compact window has the title and the scoreboard in its top bar. -->
     {#if !compact.current}
-      <h1 class:visually-hidden={!hasOwnTitle} data-testid="title" title={run.title}>
+      <h1 class={{ 'visually-hidden': !hasOwnTitle }} data-testid="title" title={run.title}>
         {run.title}
       </h1>
       <div>

@@ -105,7 +105,7 @@
     <a href={CLUSTER_SANDBOX_HASH}>{t().nextStep}</a>
   {/if}
   <div class="pips" aria-hidden="true">
-    {#each SANDBOX_GOALS as each (each)}<i class:done={met.includes(each)}></i>{/each}
+    {#each SANDBOX_GOALS as each (each)}<i class={{ done: met.includes(each) }}></i>{/each}
   </div>
 </section>
 {#if pointedId}

@@ -25,7 +25,7 @@
   let openedByPointer = false;
 </script>
 
-<div class="transport" class:stacked role="group" aria-label={t().controlsName}>
+<div class={['transport', { stacked }]} role="group" aria-label={t().controlsName}>
   <PlayButton {player} />
   <p class="clock" title={clockTooltip}>
     <span class="time" data-testid="clock">{clock}</span>
