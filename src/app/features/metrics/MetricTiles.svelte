@@ -2,12 +2,13 @@
   import type { MetricTile } from '#worker/protocol/index';
   import { tileOwner, tileValue } from './layout/tile-text';
 
-  /** Metrics by their JMX names, one on each line. All lengths follow the font size. */
-  const { tiles }: { tiles: readonly MetricTile[] } = $props();
+  /** Metrics by their JMX names, one on each line, or side by side where height is scarce. All lengths follow the font size. */
+  const { tiles, isInline = false }: { tiles: readonly MetricTile[]; isInline?: boolean } =
+    $props();
 </script>
 
 {#if tiles.length > 0}
-  <ul class="bare" data-testid="named-metrics">
+  <ul class={isInline ? 'inline' : 'bare'} data-testid="named-metrics">
     {#each tiles as tile (tile.name)}
       <li title={tileOwner(tile)}>
         <span class={{ broker: tile.broker !== null }} role="img" aria-label={tileOwner(tile)}>
@@ -21,19 +22,23 @@
 {/if}
 
 <style>
-  ul {
+  .inline {
+    gap: 0 1.2em;
+    font-size: var(--text-xs);
+  }
+  .bare {
     display: grid;
     gap: 0.3em;
     padding: 0.55em 0.75em;
     border-radius: 0.7em;
     background: var(--accent-bg);
     color: var(--ink);
-    line-height: 1.4;
   }
   li {
     display: flex;
     align-items: center;
     gap: 0.5em;
+    line-height: 1.4;
   }
   .broker {
     flex: none;

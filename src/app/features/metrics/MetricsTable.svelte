@@ -108,7 +108,7 @@
   {/if}
   {#each groups as group (group.name)}
     <section>
-      <h3>
+      <h2>
         <button
           type="button"
           class="option"
@@ -125,7 +125,7 @@
           </span>
           <span class={['count fine', { some: group.changed > 0 }]}>{said(group)}</span>
         </button>
-      </h3>
+      </h2>
       {#if isOpen(group)}
         <MetricRows
           {group}

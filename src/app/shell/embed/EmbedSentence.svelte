@@ -5,7 +5,7 @@
   import Question from '../../features/lesson/Question.svelte';
   import { captionText, type CaptionText } from '../../drawing/layout';
   import type { RunInfo } from '#worker/protocol/index';
-  import NamedMetrics from '../../features/metrics/NamedMetrics.svelte';
+  import MetricTiles from '../../features/metrics/MetricTiles.svelte';
   import PlayedVerdict from '../../features/lesson/PlayedVerdict.svelte';
   import Prediction from '../../features/lesson/Prediction.svelte';
   import { longest } from './longest';
@@ -80,7 +80,7 @@
             <span lang={narrated ? foreign(run.language) : undefined}>{narration}</span>
           </p>
         {/if}
-        <NamedMetrics />
+        <MetricTiles tiles={session.moment?.frame.tiles ?? []} isInline />
       {/if}
     </div>
     {#each rulers as { headline, explanation }, at (at)}
