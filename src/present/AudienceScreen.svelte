@@ -202,16 +202,20 @@
             isQuiet={notes !== null}
             tiles={slide === null ? session.moment?.frame.tiles : []}
           />
-          {#snippet steps()}<ProgressBar
+          {#snippet steps()}
+            <ProgressBar
               steps={withoutAnswers(navigation.steps, navigation.askedFor ?? navigation.at + 1)}
               at={navigation.at}
               askedFor={navigation.askedFor}
               most={small.current ? 5 : 20}
               onjump={presentation.jump}
-            />{/snippet}
+            />
+          {/snippet}
         </CaptionBand>
       {/if}
-      {#if slide === null}<div class="scrubber"><Scrubber {presentation} /></div>{/if}
+      {#if slide === null}
+        <div class="scrubber"><Scrubber {presentation} /></div>
+      {/if}
     </div>
   {/if}
   {#if presentation.black}

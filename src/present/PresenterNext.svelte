@@ -37,9 +37,11 @@
         {/if}
       </div>
     </Miniature>
-    {#if 'caption' in preview}<p class="caption" data-testid="next-sentence">
+    {#if 'caption' in preview}
+      <p class="caption" data-testid="next-sentence">
         {preview.caption}
-      </p>{/if}
+      </p>
+    {/if}
   {/if}
 </PresenterPane>
 

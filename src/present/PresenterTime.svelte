@@ -49,9 +49,11 @@
       {t().minutesUnit}
     </label>
     <button type="button" onclick={presentation.restart}>{t().resetTimer}</button>
-    {#if until < Infinity}<small>
+    {#if until < Infinity}
+      <small>
         {(late ? t().stepOverdue : t().stepDue)(clockText(until))}
-      </small>{/if}
+      </small>
+    {/if}
   </div>
 </div>
 

@@ -96,7 +96,7 @@
           width={room.width}
           height={stageHeight}
           viewBox="{camera.x * room.width} {camera.y * room.height} {camera.width *
-            room.width} {camera.height * room.height}"
+          room.width} {camera.height * room.height}"
         >
           <Stage
             {moment}
@@ -123,7 +123,8 @@
         {/if}
       {/if}
     </div>
-    {#if shows !== 'stage'}<div
+    {#if shows !== 'stage'}
+      <div
         class={['lower', { asking: question !== null }]}
         style:--u={room.phone && question !== null ? `${room.unit * 0.8}px` : null}
       >
@@ -172,7 +173,8 @@
             {/snippet}
           </CaptionBand>
         {/if}
-      </div>{/if}
+      </div>
+    {/if}
   </div>
 {/if}
 

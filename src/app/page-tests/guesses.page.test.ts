@@ -1,5 +1,18 @@
 import { expect, test } from 'vitest';
-import { all, button, byRole, click, expectAbsent, expectText, find, frame, open, press, tab, textOf } from '../testing/user';
+import {
+  all,
+  button,
+  byRole,
+  click,
+  expectAbsent,
+  expectText,
+  find,
+  frame,
+  open,
+  press,
+  tab,
+  textOf,
+} from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const next = () => click(button(/^Next/, 'step-buttons'));

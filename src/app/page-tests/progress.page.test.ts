@@ -4,7 +4,26 @@ import { defined } from '#core/testing/defined';
 import { PROGRESS_KEY, SOLVED_KEY } from '../ui/saved-work/keys';
 import { fieldsOf } from '../ui/saved-work/parse';
 import { savedWork } from '../ui/saved-work/store.svelte';
-import { act, all, button, click, command, emptyProfile, expectText, find, frame, lastFrame, load, menuItem, open, press, reload, sharedLink, stayPausedAfterActions, textOf } from '../testing/user';
+import {
+  act,
+  all,
+  button,
+  click,
+  command,
+  emptyProfile,
+  expectText,
+  find,
+  frame,
+  lastFrame,
+  load,
+  menuItem,
+  open,
+  press,
+  reload,
+  sharedLink,
+  stayPausedAfterActions,
+  textOf,
+} from '../testing/user';
 
 const LESSON = 'how-a-record-is-committed';
 const choose = (name: RegExp) => click(button(name, 'inspector'));

@@ -1,5 +1,17 @@
 import { beforeEach, expect, test } from 'vitest';
-import { all, button, click, command, expectAbsent, expectText, find, menuItem, open, press, stayPausedAfterActions } from '../testing/user';
+import {
+  all,
+  button,
+  click,
+  command,
+  expectAbsent,
+  expectText,
+  find,
+  menuItem,
+  open,
+  press,
+  stayPausedAfterActions,
+} from '../testing/user';
 
 beforeEach(async () => {
   stayPausedAfterActions();

@@ -1,5 +1,19 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { button, byRole, click, dialog, expectText, field, fill, find, link, more, open, tab, textOf } from '../testing/user';
+import {
+  button,
+  byRole,
+  click,
+  dialog,
+  expectText,
+  field,
+  fill,
+  find,
+  link,
+  more,
+  open,
+  tab,
+  textOf,
+} from '../testing/user';
 
 const navigation = () => byRole('navigation', 'Main');
 const targetsIn = (part: Element) =>

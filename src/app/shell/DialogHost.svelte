@@ -47,12 +47,14 @@
   <KeysDialog
     hasLegend={session.run !== null}
     onclose={dialogs.close}
-    ontour={ontour === null
-      ? null
-      : () => {
-          dialogs.close();
-          ontour();
-        }}
+    ontour={
+      ontour === null
+        ? null
+        : () => {
+            dialogs.close();
+            ontour();
+          }
+    }
   />
 {:else if dialog?.kind === 'export'}
   {const { format, talkId } = $derived(dialog)}

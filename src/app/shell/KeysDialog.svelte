@@ -22,7 +22,9 @@
     {#each keyTable() as [keys, what] (what)}
       <dt>
         {#each keys.split(/(, | to )/) as part, index (index)}
-          {#if part === ', ' || part === ' to '}{part === ', ' ? part : t().rangeSeparator}{:else}
+          {#if part === ', ' || part === ' to '}
+            {part === ', ' ? part : t().rangeSeparator}
+          {:else}
             {#each part.split(' ') as key, place (place)}<kbd>{key}</kbd>{/each}
           {/if}
         {/each}

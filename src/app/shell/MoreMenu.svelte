@@ -150,15 +150,21 @@
         <div class="group">
           {#each runItems as runItem, index (index)}{@render item(runItem)}{/each}
           <a class="item" href="#/transcript" onclick={close}>{contentTitle('transcript')}</a>
-          {#if article !== null}<a class="item" href={article} onclick={close}>
+          {#if article !== null}
+            <a class="item" href={article} onclick={close}>
               {t().readArticle}
-            </a>{/if}
+            </a>
+          {/if}
         </div>
       {/if}
       <div class="group">
         <button type="button" class="item" onclick={theme.next}>{t().theme(theme.current)}</button>
         <!-- Keyed by position, so that the pressed button keeps the focus. -->
-        {#each LANGUAGE_CODES.filter((code) => code !== chosen().language && hasLanguage(code)) as code, at (at)}
+        {#each
+          LANGUAGE_CODES.filter(
+            (code) => code !== chosen().language && hasLanguage(code),
+          ) as code, at (at)
+        }
           {const { tag, name } = $derived(LANGUAGES[code])}
           <button type="button" class="item" onclick={() => switchLanguage(context, code)}>
             {t().languageItem(languageName(code), code)}

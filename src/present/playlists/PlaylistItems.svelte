@@ -97,9 +97,11 @@
   {/if}
 {/snippet}
 
-{#if localLinkAt >= 0}<p>{t().localLink(localLinkAt + 1)}</p>{:else if limitedUrl}<LinkWarning
-    url={limitedUrl}
-  />{/if}
+{#if localLinkAt >= 0}
+  <p>{t().localLink(localLinkAt + 1)}</p>
+{:else if limitedUrl}
+  <LinkWarning url={limitedUrl} />
+{/if}
 <ol class="stack" bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
     {const problem = $derived(itemProblem(catalogue, item) ?? decisionProblem(items, at))}
@@ -168,7 +170,9 @@
         <small aria-hidden="true">{t().noteField}</small>
       {:else if isSlide(item)}
         {#if item.text !== ''}<p class="text">{item.text}</p>{/if}
-        {#if hasMoreThanText(item)}<div><SlidePreview slide={item} /></div>{/if}
+        {#if hasMoreThanText(item)}
+          <div><SlidePreview slide={item} /></div>
+        {/if}
       {/if}
       {#if onchange !== null}
         <textarea
@@ -179,7 +183,8 @@
           value={item.note}
           oninput={(event) => {
             onchange(noted(playlist, at, event.currentTarget.value));
-          }}></textarea>
+          }}
+        ></textarea>
       {:else if item.note !== ''}
         <p>{item.note}</p>
       {/if}

@@ -97,7 +97,8 @@
       value={slide.text}
       oninput={(event) => {
         change({ ...slide, text: event.currentTarget.value });
-      }}></textarea>
+      }}
+    ></textarea>
     <details {@attach openIfUsed}>
       <summary>{t().moreFields}</summary>
       <div class="inline" role="group" aria-label={t().pictureLabel(number)}>
@@ -145,7 +146,8 @@
         value={slide.code ?? ''}
         oninput={(event) => {
           enter('code', event.currentTarget, SLIDE_CODE_MAX);
-        }}></textarea>
+        }}
+      ></textarea>
       <small aria-hidden="true">{t().linkField}</small>
       <input
         inputmode="url"

@@ -71,7 +71,14 @@
 </script>
 
 {#snippet commentsBefore(label: string | null)}
-  {#each commentary.filter(({ before }) => before === label) as { title, text, today, question } (question)}
+  {#each
+    commentary.filter(({ before }) => before === label) as {
+      title,
+      text,
+      today,
+      question,
+    } (question)
+  }
     <section id={question}>
       <h2>{title}</h2>
       <p>{withUnitsJoined(text)}</p>
@@ -106,20 +113,23 @@
       href={root + playerAt(entry, step.label)}
       problem={index === 0 ? problem : ''}
     >
-      {#if commentary.length === 0}<h2
-          {lang}
-          class={index === 0 || step.moment === null ? 'visually-hidden' : undefined}
-        >
+      {#if commentary.length === 0}
+        <h2 {lang} class={index === 0 || step.moment === null ? 'visually-hidden' : undefined}>
           {step.name}
-        </h2>{/if}
+        </h2>
+      {/if}
       <p
         {lang}
         class={commentary.length > 0 ? 'caption' : step.moment === null ? 'after' : undefined}
       >
         {#each paragraphs[index] ?? [] as part, at (at)}
-          {#if typeof part === 'string'}{part}{:else}<a class="term" href="#/glossary/{part.id}">
+          {#if typeof part === 'string'}
+            {part}
+          {:else}
+            <a class="term" href="#/glossary/{part.id}">
               {part.text}
-            </a>{/if}
+            </a>
+          {/if}
         {/each}
       </p>
     </StepSection>

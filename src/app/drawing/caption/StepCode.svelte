@@ -7,7 +7,9 @@
 
 <p data-testid="step-code">
   <span>{t().callLead} <code lang="en">{calls.join('; ')}</code></span>
-  {#if printed !== null}<span>{t().printedLead} <samp lang="en">{printed}</samp></span>{/if}
+  {#if printed !== null}
+    <span>{t().printedLead} <samp lang="en">{printed}</samp></span>
+  {/if}
 </p>
 
 <style>

@@ -156,7 +156,8 @@
       <path class="isr" data-testid="isr-enclosure" d={sliding.enclosures[index]} />
     {/each}
     {#each scene.topics as { text, rule }, index (index)}
-      <Texts texts={[text]} /><rect {...rule} fill="var(--ink3)" />
+      <Texts texts={[text]} />
+      <rect {...rule} fill="var(--ink3)" />
     {/each}
   </g>
   {#each scene.columns as { name, box, heading, replicas, description } (name)}
@@ -165,16 +166,19 @@
       testId="partition-{name}"
       {box}
       takesFocus={focused === name}
-      onpress={onswitch &&
+      onpress={
+        onswitch &&
         ((by) => {
           onswitch(name, by, { x: box.x / grid.width, width: box.width / grid.width });
-        })}
+        })
+      }
     >
       <rect {...box} height={grid.area.y - box.y} fill="transparent" />
       <Texts texts={heading} />
       {#each replicas as replica (replica.brokerId)}
         <g data-testid="replica-{replica.role}">
-          <title>{replica.description}</title><Replica {replica} />
+          <title>{replica.description}</title>
+          <Replica {replica} />
         </g>
       {/each}
     </PartitionButton>

@@ -88,7 +88,9 @@
   }
 </script>
 
-<svg width="0" height="0" aria-hidden="true"><defs><Hatches /></defs></svg>
+<svg width="0" height="0" aria-hidden="true">
+  <defs><Hatches /></defs>
+</svg>
 <ul class="cards" data-testid="marks">
   {#each new Set([...found, ...names]) as name (name)}
     <li class="option">
@@ -157,7 +159,8 @@
             />
           {:else if name === 'fetch' || name === 'watermarkResponse'}
             {const fetch = $derived(fetchMark(name !== 'fetch'))}
-            <FetchLine {fetch} /><Fetch {fetch} />
+            <FetchLine {fetch} />
+            <Fetch {fetch} />
           {:else if name === 'progress' || name === 'slowest' || name === 'outside'}
             <FollowerProgress
               progress={{
@@ -266,9 +269,8 @@
               state: LINKS[name],
               ...(name === 'oneWay' && { direction: 0 }),
             })}
-            <Wire
-              wire={{ ...link, state: link.state === 'heartbeat' ? 'open' : link.state }}
-            />{#if name !== 'wire'}<Link {link} wires={[]} />{/if}
+            <Wire wire={{ ...link, state: link.state === 'heartbeat' ? 'open' : link.state }} />
+            {#if name !== 'wire'}<Link {link} wires={[]} />{/if}
           {/if}
         </svg>
       </span>

@@ -98,10 +98,12 @@
     <PartitionBar
       bar={scene.bar}
       takesFocus={focused === frame.partition}
-      onback={onswitch &&
+      onback={
+        onswitch &&
         ((by) => {
           onswitch(null, by);
-        })}
+        })
+      }
     />
   {/if}
   {#if opened !== null && opened.name === frame.partition}

@@ -68,7 +68,8 @@
           role="group"
           aria-labelledby="client-describe"
           onkeydown={keepArrows}
-          data-testid="describe">{#each parts as part, place (place)}<span
+          data-testid="describe"
+        >{#each parts as part, place (place)}<span
               class={{ pair: place % 2 === 0 }}>{part}</span
             >{/each}</pre>
         <label class="option"><input type="checkbox" bind:checked={wraps} />{t().wrapLines}</label>
@@ -93,14 +94,17 @@
           : t().consumerRequests(frame.readableEnd, epoch)}
       </p>
       <table>
-        <caption class="visually-hidden">{t().consumerTableCaption}</caption>
+        <caption class="visually-hidden">
+          {t().consumerTableCaption}
+        </caption>
         <thead>
           <tr>
-            <th scope="col">{t().brokerColumn}</th><th scope="col">{t().readableColumn}</th><th
-              scope="col"
-            >
+            <th scope="col">{t().brokerColumn}</th>
+            <th scope="col">{t().readableColumn}</th>
+            <th scope="col">
               {t().fetch}
-            </th><th scope="col">{t().latestOffsetColumn}</th>
+            </th>
+            <th scope="col">{t().latestOffsetColumn}</th>
           </tr>
         </thead>
         <tbody>

@@ -5,9 +5,13 @@
   const { answer }: { answer: ConsumerResponse } = $props();
 </script>
 
-{#if answer.kind === 'error'}<code class="error">
+{#if answer.kind === 'error'}
+  <code class="error">
     <BreakableName text={responseText(answer)} />
-  </code>{:else}{responseText(answer)}{/if}
+  </code>
+{:else}
+  {responseText(answer)}
+{/if}
 
 <style>
   code {

@@ -81,9 +81,11 @@
       <label class="field">
         {t().versionLabel}
         <select bind:value={chosenVersion}>
-          {#each versions as choice (choice.value)}<option value={choice.value}>
+          {#each versions as choice (choice.value)}
+            <option value={choice.value}>
               {choice.label}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       </label>
       <button type="submit">{t().compareButton}</button>
@@ -104,17 +106,19 @@
       {t().valueLabel}
       {#if choices.length > 0}
         <select bind:value>
-          {#each choices as choice (choice.value)}<option value={choice.value}>
+          {#each choices as choice (choice.value)}
+            <option value={choice.value}>
               {choice.label}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       {:else}
         <input
           type="text"
           required
-          placeholder={setting === undefined || setting.start === ''
-            ? ''
-            : t().currentValue(setting.start)}
+          placeholder={
+            setting === undefined || setting.start === '' ? '' : t().currentValue(setting.start)
+          }
           bind:value
         />
       {/if}
@@ -126,9 +130,11 @@
       <label class="field">
         {t().runLabel}
         <select bind:value={otherId}>
-          {#each others as other (other.runId)}<option value={other.runId}>
+          {#each others as other (other.runId)}
+            <option value={other.runId}>
               {other.title}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       </label>
       <button type="submit">{t().compareButton}</button>

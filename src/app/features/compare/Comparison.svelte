@@ -118,9 +118,9 @@
   <div class="screen" bind:this={screen}>
     <header class="inline">
       <div class="title inline">
-        {#if overview !== null}<a href={overview.href}>{overview.text}</a><span aria-hidden="true">
-            ›
-          </span>{/if}
+        {#if overview !== null}
+          <a href={overview.href}>{overview.text}</a><span aria-hidden="true">›</span>
+        {/if}
         <h1 tabindex="-1" {lang}>{info.title}</h1>
       </div>
       <div class="inline">

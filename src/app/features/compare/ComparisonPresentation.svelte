@@ -74,12 +74,9 @@
   >
     {info.title}
   </h1>
-  {#if size.width > 0 && !isBlack}<ComparisonSlide
-      {info}
-      {moment}
-      showsTitle={false}
-      {...size}
-    />{/if}
+  {#if size.width > 0 && !isBlack}
+    <ComparisonSlide {info} {moment} showsTitle={false} {...size} />
+  {/if}
   <div class="buttons inline">
     <button
       type="button"

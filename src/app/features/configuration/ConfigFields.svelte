@@ -61,10 +61,12 @@
     </small>
   </label>
 {/each}
-{#if rejection !== null}<p class="error" role="alert">
+{#if rejection !== null}
+  <p class="error" role="alert">
     {draft.fields.find(({ name }) => rejection.field?.startsWith(`config.${name}`) === true)
       ?.label ?? t().wholeRunField}: {rejection.reason}
-  </p>{/if}
+  </p>
+{/if}
 
 <style>
   .setting {

@@ -49,9 +49,11 @@
     <label class="field">
       {t().newChoiceLabel}
       <select bind:value={chosen} {@attach focus}>
-        {#each offered as answer, index (index)}<option value={index}>
+        {#each offered as answer, index (index)}
+          <option value={index}>
             {labelOf(question.about, answer)}
-          </option>{/each}
+          </option>
+        {/each}
       </select>
     </label>
     <button

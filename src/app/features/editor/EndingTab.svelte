@@ -70,7 +70,8 @@
     <textarea
       rows="2"
       maxlength={LESSON_TEXT_MAX}
-      bind:value={() => challenge?.[field] ?? '', type.bind(null, field)}></textarea>
+      bind:value={() => challenge?.[field] ?? '', type.bind(null, field)}
+    ></textarea>
   </label>
 {/snippet}
 
@@ -80,7 +81,8 @@
     rows="2"
     maxlength={LESSON_TEXT_MAX}
     placeholder={t().takeawayPlaceholder}
-    bind:value={() => lesson.conclusion?.takeaway ?? '', typeTakeaway}></textarea>
+    bind:value={() => lesson.conclusion?.takeaway ?? '', typeTakeaway}
+  ></textarea>
 </label>
 <h3>{t().challengeHeading}</h3>
 {#if challenge !== undefined}
@@ -117,9 +119,11 @@
       bind:value={() => shownCommand, (commandNumber: number) => void editor.show(commandNumber)}
     >
       <option value={-1} disabled>{t().atPlayhead}</option>
-      {#each steps as { label, name, commandNumber } (label)}<option value={commandNumber}>
+      {#each steps as { label, name, commandNumber } (label)}
+        <option value={commandNumber}>
           {name}
-        </option>{/each}
+        </option>
+      {/each}
     </select>
   </label>
 </div>

@@ -58,7 +58,8 @@
   <textarea
     rows="2"
     maxlength={LESSON_TEXT_MAX}
-    bind:value={() => lesson.summary, type.bind(null, 'summary')}></textarea>
+    bind:value={() => lesson.summary, type.bind(null, 'summary')}
+  ></textarea>
 </label>
 <Checkboxes
   legend={t().internalsLabel}

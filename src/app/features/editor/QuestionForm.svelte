@@ -56,7 +56,8 @@
         (ask: string) => {
           type('ask', { ask });
         }
-      }></textarea>
+      }
+    ></textarea>
   </label>
   <ul class="stack">
     {#each question.choices as choice, index (index)}

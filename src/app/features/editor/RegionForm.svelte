@@ -69,7 +69,12 @@
     bind:value={() => condition.measure, chooseMeasure}
   />
   <div class="row">
-    {#each [['min', t().atLeast], ['max', t().atMost]] as const as [field, name] (field)}
+    {#each
+      [
+        ['min', t().atLeast],
+        ['max', t().atMost],
+      ] as const as [field, name] (field)
+    }
       <label class="field">
         {withUnit(name, unit)}
         <input
@@ -89,7 +94,8 @@
     <textarea
       rows="2"
       maxlength={LESSON_TEXT_MAX}
-      bind:value={() => region.headline, type.bind(null, 'headline')}></textarea>
+      bind:value={() => region.headline, type.bind(null, 'headline')}
+    ></textarea>
   </label>
   <button type="button" onclick={onremove}>{t().removeRegion}</button>
 </fieldset>

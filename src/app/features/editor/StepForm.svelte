@@ -43,7 +43,8 @@
         rows="3"
         maxlength={LESSON_TEXT_MAX}
         aria-describedby="caption-hint"
-        bind:value={() => step.text, type.bind(null, 'text')}></textarea>
+        bind:value={() => step.text, type.bind(null, 'text')}
+      ></textarea>
     </label>
     <p class="fine" id="caption-hint">{t().captionHint}</p>
     <label class="field">

@@ -131,16 +131,19 @@
   bind:value={() => tryIt.outcome, chooseOutcome}
 />
 {#if !measures.includes(tryIt.outcome)}<p class="fine" role="status">{t().flatHint}</p>{/if}
-{#if hasTexts && chart !== described}<p class="callout error" role="status">
+{#if hasTexts && chart !== described}
+  <p class="callout error" role="status">
     {t().rereadHint}
-  </p>{/if}
+  </p>
+{/if}
 <SwitchForm {editor} {tryIt} offers={offers.switches} />
 <label class="field">
   {t().explanation}
   <textarea
     rows="2"
     maxlength={LESSON_TEXT_MAX}
-    bind:value={() => tryIt.explanation ?? '', typeExplanation}></textarea>
+    bind:value={() => tryIt.explanation ?? '', typeExplanation}
+  ></textarea>
 </label>
 <p class="fine">{t().regionsHint}</p>
 {#each regions as region, index (index)}

@@ -36,9 +36,9 @@
 <div class={['choices', { open: chosen === null }]} bind:this={choices}>
   <Segmented name="figure-{name}" legend={question} {options} value={chosen} onchange={choose} />
   <div class="outcomes" data-testid="outcomes">
-    {#each options as { value, story } (value)}<OutcomeText
-        outcome={seen.has(value) ? story.outcome : undefined}
-      />{/each}
+    {#each options as { value, story } (value)}
+      <OutcomeText outcome={seen.has(value) ? story.outcome : undefined} />
+    {/each}
   </div>
 </div>
 <StoryScreen

@@ -86,8 +86,11 @@
       class={['large', { primary: onblocked === undefined }]}
       onclick={onblocked ?? toggle}
     >
-      {#if player.playing}{t().pause}{:else}<span aria-hidden="true">▸</span>
-        {shown.position === 0 || isOver ? action : t().resume}{/if}
+      {#if player.playing}
+        {t().pause}
+      {:else}
+        <span aria-hidden="true">▸</span> {shown.position === 0 || isOver ? action : t().resume}
+      {/if}
     </button>
     <input
       type="range"

@@ -151,7 +151,9 @@
   <div class={['story', { hidden: hasNoStory }]} bind:this={stage}>
     <StoryScreen player={trial.player} action={t().playDay} prompt={t().ready} />
   </div>
-  {#if isWhole}<div class="actions"><DesignActions {trial} {reset} /></div>{/if}
+  {#if isWhole}
+    <div class="actions"><DesignActions {trial} {reset} /></div>
+  {/if}
 </div>
 
 <style>

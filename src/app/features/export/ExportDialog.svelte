@@ -70,9 +70,11 @@
     {/if}
     {#if format !== undefined}<p>{t()[`${format}Summary`]}</p>{/if}
     {#if format === 'html' || format === 'pptx' || format === 'pdf'}
-      {#each warningsOf(subject, format) as warning (warning)}<p class="card callout">
+      {#each warningsOf(subject, format) as warning (warning)}
+        <p class="card callout">
           {warning}
-        </p>{/each}
+        </p>
+      {/each}
     {/if}
     {#if format === 'html' && saved}
       {#if subject.hasOwnNotes}

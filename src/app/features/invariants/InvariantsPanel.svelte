@@ -33,7 +33,9 @@
           <b>{statement}</b>
           {#each places as place, index (place.partition)}
             {const { frame, partition, finding } = $derived(place)}
-            {#if partition !== undefined}<p><b>{partition}</b></p>{/if}
+            {#if partition !== undefined}
+              <p><b>{partition}</b></p>
+            {/if}
             <p>{finding}</p>
             <p>{narrative.accountOf(id, place)?.account}</p>
             {#if index === 0 && broken.expected}<p>{t().expectedViolation}</p>{/if}

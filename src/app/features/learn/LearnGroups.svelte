@@ -54,8 +54,10 @@
         >
           <summary>{title} <small>{countOf(scenarios)}</small></summary>
           <ScenarioList entries={scenarios} {progress} />
-        </details>{/each}
-    </div>{/each}
+        </details>
+      {/each}
+    </div>
+  {/each}
 </section>
 
 <style>

@@ -28,15 +28,15 @@
 </script>
 
 <ol class="divided">
-  {#each tools as { Answer } (Answer)}<li><Answer {query} /></li>{/each}
+  {#each tools as { Answer } (Answer)}
+    <li><Answer {query} /></li>
+  {/each}
   {#each results as result, position (position)}
     <li>
       {#if result.kind === 'scenario'}
         <ScenarioRow entry={result.entry} excerpt={result.excerpt} {progress} />
       {:else if result.kind === 'legend'}
-        <div class="legend">
-          <b>{common().legend}</b><MarkList found={result.found} />
-        </div>
+        <div class="legend"><b>{common().legend}</b><MarkList found={result.found} /></div>
       {:else if result.kind === 'page'}
         {const { summary, advice, ...link } = $derived(result.page)}
         <AnswerRow {...link} lang={foreign('en')}><p>{summary} {advice}</p></AnswerRow>

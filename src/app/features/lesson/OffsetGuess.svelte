@@ -45,12 +45,9 @@
 
 <g pointer-events="none" data-testid={guess === null ? 'guess-handle' : 'ghost'}>
   {#if guess === null}
-    {#each offsets as each (each)}<circle
-        cx={xOf(each)}
-        cy={bottom + 9}
-        r="4"
-        fill="var(--accent)"
-      />{/each}
+    {#each offsets as each (each)}
+      <circle cx={xOf(each)} cy={bottom + 9} r="4" fill="var(--accent)" />
+    {/each}
   {/if}
   <path
     d="M{x},{box.y + 6}V{bottom}"
@@ -89,6 +86,7 @@
           event.preventDefault();
         },
         { passive: false },
-      )}
+      )
+    }
   />
 {/if}

@@ -14,10 +14,12 @@
 <section data-testid="handout-question">
   {@render children()}
   <ul class="inline" {lang}>
-    {#each choices as label, choice (choice)}<li>
+    {#each choices as label, choice (choice)}
+      <li>
         <span aria-hidden="true">○</span> <b>{letterOf(choice)}:</b>
         {label}
-      </li>{/each}
+      </li>
+    {/each}
   </ul>
   <p class="muted">{t().guessFirst}</p>
 </section>

@@ -30,7 +30,9 @@
   <footer class={{ local: !opensElsewhere(pageUrl()) }} data-testid="handout-links">
     <h2>{t().playYourself}</h2>
     <ul class="bare">
-      {#each titles as [url, title] (url)}<li><b>{title}</b><SlideLink {url} /></li>{/each}
+      {#each titles as [url, title] (url)}
+        <li><b>{title}</b><SlideLink {url} /></li>
+      {/each}
     </ul>
   </footer>
 {/if}

@@ -77,8 +77,10 @@
 <article aria-busy={isLoading}>
   <HandoutHeader
     title={playlist.title}
-    hasQuestions={figures.some(({ figure }) => figure.question !== undefined) ||
-      playlist.items.some((_, at) => choiceOf(playlist.items, at) !== null)}
+    hasQuestions={
+      figures.some(({ figure }) => figure.question !== undefined) ||
+      playlist.items.some((_, at) => choiceOf(playlist.items, at) !== null)
+    }
     {isLoading}
     bind:showsAnswers
   />
@@ -86,7 +88,8 @@
   {#each parts as part, index (index)}
     {#if 'figure' in part}
       {const { figure, run } = $derived(part)}
-      {#if showsAnswers || choiceOf(playlist.items, index) === null}<HandoutFigure
+      {#if showsAnswers || choiceOf(playlist.items, index) === null}
+        <HandoutFigure
           {figure}
           number={figures.indexOf(part) + 1}
           internals={run.internals}
@@ -109,13 +112,14 @@
           {#each slideLines(part) as line, at (at)}<p>{line}</p>{/each}
         {/if}
         {#if code !== ''}<pre>{code}</pre>{/if}
-        {#if part.picture !== undefined}<img
-            src={part.picture.data}
-            alt={part.picture.description}
-          />{/if}
-        {#if url !== null}<div class={['link', { local: !opensElsewhere(url) }]}>
+        {#if part.picture !== undefined}
+          <img src={part.picture.data} alt={part.picture.description} />
+        {/if}
+        {#if url !== null}
+          <div class={['link', { local: !opensElsewhere(url) }]}>
             <SlideLink {url} />
-          </div>{/if}
+          </div>
+        {/if}
       </section>
     {/if}
   {/each}

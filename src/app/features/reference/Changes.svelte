@@ -7,9 +7,12 @@
 
 {#each ids as id, place (id)}
   {const href = $derived(proposalHref(id))}
-  {#if place > 0}<span>, </span>{/if}
-  {#if href === null}<span class="id fine">{id}</span>
-  {:else}<a class="id fine" {href} rel="noreferrer external">{id}</a>{/if}
+  {#if place > 0}<span>,</span>{/if}
+  {#if href === null}
+    <span class="id fine">{id}</span>
+  {:else}
+    <a class="id fine" {href} rel="noreferrer external">{id}</a>
+  {/if}
 {/each}
 
 <style>

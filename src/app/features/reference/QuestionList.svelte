@@ -58,7 +58,8 @@
             <a class="option" href={root + questionPath(question.id)}>{t().fullAnswerLink}</a>
           </div>
         {/if}
-        {#if question.shown.length > 0}<ul class="shown bare" aria-label={t().scenarioLinksName}>
+        {#if question.shown.length > 0}
+          <ul class="shown bare" aria-label={t().scenarioLinksName}>
             {#each question.shown as shown, place (place)}
               {const link = $derived(shownLink(shown, known))}
               {#if link !== null}
@@ -68,7 +69,8 @@
                 </li>
               {/if}
             {/each}
-          </ul>{/if}
+          </ul>
+        {/if}
       </article>
     {/each}
   </section>

@@ -220,7 +220,8 @@
         else if (expanded !== null) place(panel, rowOf(expanded));
       }}
     >
-      {#if level === 0}<div class="title fine" aria-hidden="true">{title}</div>
+      {#if level === 0}
+        <div class="title fine" aria-hidden="true">{title}</div>
       {:else if isSheet || !canPoint}
         <button type="button" class="item back" tabindex="-1" onclick={collapse}>
           <span><ChevronLeft /> {submenu?.label}</span>
@@ -246,9 +247,9 @@
             tabindex={isActive ? 0 : -1}
             aria-label={item.spoken}
             aria-labelledby={item.spoken === undefined ? id : undefined}
-            aria-describedby={(description ?? unavailable) === undefined
-              ? undefined
-              : `${id}-details`}
+            aria-describedby={
+              (description ?? unavailable) === undefined ? undefined : `${id}-details`
+            }
             aria-disabled={unavailable !== undefined}
             aria-haspopup={opens ? 'menu' : undefined}
             aria-expanded={opens ? expanded === index : undefined}

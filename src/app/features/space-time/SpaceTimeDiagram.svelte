@@ -102,12 +102,10 @@
   data-testid="space-time"
 >
   <p class="print-title">
-    <bdi>{run.title}</bdi>, {run.modelTitle}. {#if shown !== null && printed.length === 0}{t().printedRange(
-        shown.from,
-        shown.to - 1,
-        run.frames,
-        session.index,
-      )}{/if}
+    <bdi>{run.title}</bdi>, {run.modelTitle}.
+    {#if shown !== null && printed.length === 0}
+      {t().printedRange(shown.from, shown.to - 1, run.frames, session.index)}
+    {/if}
   </p>
   <SpaceTimeBar
     frames={run.frames}

@@ -58,9 +58,7 @@
 {#if run === null}
   <p>{t().noRun}</p>
 {:else}
-  <p>
-    <b>{title}</b>{t().summary(run.modelTitle, run.frames)}
-  </p>
+  <p><b>{title}</b>{t().summary(run.modelTitle, run.frames)}</p>
   <p class="tools inline">
     <button type="button" disabled={!isWhole} onclick={() => void copy()}>{t().copyAsText}</button>
     <button
@@ -75,7 +73,14 @@
     <span role="status">{said}</span>
   </p>
   <div class="flow" data-testid="lines" aria-busy={!isWhole}>
-    {#each parts as { name, commandNumber, lines, text }, at (`${commandNumber} ${lines[0]?.index ?? at}`)}
+    {#each
+      parts as {
+        name,
+        commandNumber,
+        lines,
+        text,
+      }, at (`${commandNumber} ${lines[0]?.index ?? at}`)
+    }
       {#if name !== null}<h2 lang={foreign(run.language)}>{name}</h2>{/if}
       <ol class="bare">
         {#each lines as { index, nowMs, sentence } (index)}

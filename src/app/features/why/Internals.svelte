@@ -8,10 +8,15 @@
 
 {#if facts.length > 0}
   <table data-testid="internals">
-    <caption>{t().internals}</caption>
+    <caption>
+      {t().internals}
+    </caption>
     <tbody>
       {#each facts as { name, value }, index (index)}
-        <tr><th scope="row">{name}</th><td>{value}</td></tr>
+        <tr>
+          <th scope="row">{name}</th>
+          <td>{value}</td>
+        </tr>
       {/each}
     </tbody>
   </table>

@@ -91,7 +91,9 @@
     <p class="muted">{t().noExplanation(selectionName(selection))}</p>
   {:else if answer !== undefined}
     <h2><Terms text={answer.sentence} onterm={open} /></h2>
-    {#if error !== null}<p><code class="error">{error}</code></p>{/if}
+    {#if error !== null}
+      <p><code class="error">{error}</code></p>
+    {/if}
     {#if answer.whyNot !== undefined}
       <p class="callout" data-testid="why-not">
         <b>{t().whyNotLead}</b>
@@ -115,11 +117,9 @@
     <Internals facts={answer.facts ?? []} />
   {/if}
   {#if isFrame}
-    {#if stepFrom !== null && !player.dragging}<DecidingFrames
-        from={stepFrom}
-        {frame}
-        cause={answer?.cause?.frame}
-      />{/if}
+    {#if stepFrom !== null && !player.dragging}
+      <DecidingFrames from={stepFrom} {frame} cause={answer?.cause?.frame} />
+    {/if}
     {#if step !== null && step.frame > step.firstFrame && endsClock(frame)}
       <FrameLink
         frame={step.firstFrame}

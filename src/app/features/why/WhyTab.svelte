@@ -26,9 +26,13 @@
   <div>
     <Fold id="events" title={shell().eventsTab}><EventsPanel {run} /></Fold>
     <Fold id="next" title={shell().nextTab}>
-      {#if isWithheld}{@render withheld()}{:else}<OfOnePartition {moment}>
+      {#if isWithheld}
+        {@render withheld()}
+      {:else}
+        <OfOnePartition {moment}>
           <NextPanel {run} {moment} />
-        </OfOnePartition>{/if}
+        </OfOnePartition>
+      {/if}
     </Fold>
     <Fold
       id="invariants"

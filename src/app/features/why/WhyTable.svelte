@@ -17,7 +17,9 @@
 {#if table.columns.length > 0}
   <!-- Several columns: what is compared stands above its numbers, so that all are seen in a narrow panel. -->
   <table>
-    <caption class="visually-hidden">{caption}</caption>
+    <caption class="visually-hidden">
+      {caption}
+    </caption>
     <thead>
       <tr>
         {#each table.columns as column (column)}<th scope="col">{column}</th>{/each}
@@ -25,7 +27,9 @@
     </thead>
     {#each table.rows as row, index (index)}
       <tbody>
-        <tr><th class="above" scope="rowgroup" colspan={table.columns.length}>{row.title}</th></tr>
+        <tr>
+          <th class="above" scope="rowgroup" colspan={table.columns.length}>{row.title}</th>
+        </tr>
         <tr class="below">
           {#each row.cells as cell, column (column)}{@render verdict(cell)}{/each}
         </tr>
@@ -35,7 +39,9 @@
 {:else if table.rows.length > 0}
   <div class="scroll">
     <table>
-      <caption class="visually-hidden">{caption}</caption>
+      <caption class="visually-hidden">
+        {caption}
+      </caption>
       <tbody>
         {#each table.rows as row, index (index)}
           <tr>

@@ -39,7 +39,9 @@
     {/if}
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>
-  {#if run !== null && embedding.has('stage')}<div class="legend"><LegendButton /></div>{/if}
+  {#if run !== null && embedding.has('stage')}
+    <div class="legend"><LegendButton /></div>
+  {/if}
   <a href={ownUrl(embedding.hash, language)} target="_blank" rel="noopener" title={t().newTabHint}>
     {t().openInIsrscope}
   </a>

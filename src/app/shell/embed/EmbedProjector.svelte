@@ -106,12 +106,14 @@
               tiles={moment?.frame.tiles}
             />
           </div>
-          {#snippet steps()}<ProgressBar
+          {#snippet steps()}
+            <ProgressBar
               steps={withoutAnswers(agenda, at + 1)}
               {at}
               askedFor={null}
               onjump={jump}
-            />{/snippet}
+            />
+          {/snippet}
         </CaptionBand>
       {/if}
     </div>

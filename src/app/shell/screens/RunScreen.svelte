@@ -10,8 +10,14 @@
   const { run, ...props }: ScreenProps = $props();
 </script>
 
-{#if props.ending.part === 'challenge'}<ChallengeScreen {run} {...props} />
-{:else if run.kind === 'scenario'}<ScenarioScreen {run} {...props} />
-{:else if run.kind === 'tryIt'}<TryItScreen {run} {...props} />
-{:else if run.kind === 'sandbox'}<SandboxScreen {run} {...props} />
-{:else}<BranchScreen {run} {...props} />{/if}
+{#if props.ending.part === 'challenge'}
+  <ChallengeScreen {run} {...props} />
+{:else if run.kind === 'scenario'}
+  <ScenarioScreen {run} {...props} />
+{:else if run.kind === 'tryIt'}
+  <TryItScreen {run} {...props} />
+{:else if run.kind === 'sandbox'}
+  <SandboxScreen {run} {...props} />
+{:else}
+  <BranchScreen {run} {...props} />
+{/if}

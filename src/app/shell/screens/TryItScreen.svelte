@@ -37,9 +37,11 @@
   links={ending.links}
   alerts="invariants"
   back={{ label: t().backButton, perform: ending.openLastStep }}
-  next={run.tryIt.hasConclusion
-    ? { label: t().nextButton, isPrimary: true, perform: ending.openTakeaway }
-    : undefined}
+  next={
+    run.tryIt.hasConclusion
+      ? { label: t().nextButton, isPrimary: true, perform: ending.openTakeaway }
+      : undefined
+  }
 >
   {#snippet head()}<LessonHead {run} />{/snippet}
 </SideColumn>

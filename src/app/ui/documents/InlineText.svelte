@@ -6,11 +6,17 @@
 </script>
 
 {#each text as part, place (place)}
-  {#if typeof part === 'string'}{part}
-  {:else if part.kind === 'strong'}<strong>{part.text}</strong>
-  {:else if part.kind === 'emphasis'}<em>{part.text}</em>
-  {:else if part.kind === 'link'}<a href={part.href}>{part.text}</a>
-  {:else}<code>{part.text}</code>{/if}
+  {#if typeof part === 'string'}
+    {part}
+  {:else if part.kind === 'strong'}
+    <strong>{part.text}</strong>
+  {:else if part.kind === 'emphasis'}
+    <em>{part.text}</em>
+  {:else if part.kind === 'link'}
+    <a href={part.href}>{part.text}</a>
+  {:else}
+    <code>{part.text}</code>
+  {/if}
 {/each}
 
 <style>

@@ -14,7 +14,11 @@
   });
 </script>
 
-{#each parts as part, at (at)}{#if typeof part === 'string'}{part}{:else}<a
+{#each parts as part, at (at)}
+  {#if typeof part === 'string'}
+    {part}
+  {:else}
+    <a
       href={`#/glossary/${part.id}`}
       onclick={(event) => {
         // With a key held the browser opens the page itself.
@@ -24,7 +28,9 @@
       }}
     >
       {part.text}
-    </a>{/if}{/each}
+    </a>
+  {/if}
+{/each}
 
 <style>
   a {

@@ -126,9 +126,11 @@
     <PasteSettings onread={showText} />
   </header>
   <Notices
-    errors={acceptsNothing
-      ? [t().noWriteSucceeds(settings.minIsr, settings.replicas, settings.kafka), ...problems]
-      : problems}
+    errors={
+      acceptsNothing
+        ? [t().noWriteSucceeds(settings.minIsr, settings.replicas, settings.kafka), ...problems]
+        : problems
+    }
     {warnings}
   />
   {#if reading !== null}<ScopeChoice {reading} onchoose={choose} />{/if}

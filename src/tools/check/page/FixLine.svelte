@@ -47,7 +47,8 @@
       </button>
       {#await code then known}
         {const href = $derived(known === null ? null : compareHash(known, settings, change))}
-        {#if href !== null}<a
+        {#if href !== null}
+          <a
             class="button text-button"
             {href}
             aria-describedby={`${nameId} ${id}`}
@@ -56,7 +57,8 @@
             }}
           >
             {t().compareFix}
-          </a>{/if}
+          </a>
+        {/if}
       {/await}
     </span>
   {:else}

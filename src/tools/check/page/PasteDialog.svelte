@@ -77,7 +77,8 @@
         autocapitalize="off"
         spellcheck="false"
         placeholder={EXAMPLE}
-        oninput={readField}></textarea>
+        oninput={readField}
+      ></textarea>
     </label>
     <p class="fine">{t().privacy}</p>
     {#if files.length > 0}

@@ -67,7 +67,9 @@
       {t()[`${status}Button`]}
     </button>
   {/if}
-  {#if status === 'failed'}<span role="alert"><ReloadButton /></span>{/if}
+  {#if status === 'failed'}
+    <span role="alert"><ReloadButton /></span>
+  {/if}
 </div>
 
 <style>

@@ -41,9 +41,11 @@
           <option value={String(value)}>{choiceTitle(name, value)}</option>
         {/each}
       </select>
-      {#if origin !== undefined}<span class="fine" id={`${id}-${name}`}>
+      {#if origin !== undefined}
+        <span class="fine" id={`${id}-${name}`}>
           {originText(origin)}
-        </span>{/if}
+        </span>
+      {/if}
     </div>
   {/each}
 </div>

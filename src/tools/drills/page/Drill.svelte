@@ -62,7 +62,8 @@
       {#if record.variesRetries}<p class="muted">{t().retryVaries}</p>{/if}
       <button type="button" onclick={tryAgain}>{t().tryAgain}</button>
       {@render children?.()}
-    </Reveal>{/key}
+    </Reveal>
+  {/key}
 {/if}
 
 <style>

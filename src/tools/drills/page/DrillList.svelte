@@ -12,7 +12,9 @@
   const { unknown }: { unknown: string | null } = $props();
 </script>
 
-<svelte:head><title>{tabTitle(t().heading)}</title></svelte:head>
+<svelte:head>
+  <title>{tabTitle(t().heading)}</title>
+</svelte:head>
 
 <div class="stack loose">
   <h1

@@ -44,9 +44,11 @@
     {:else}
       <Verdict {drill} diagnosis={attempt.diagnosis} verdict={judged.value} />
     {/if}
-    {#if judged.value !== null || session.failure !== null}<div class="inline">
+    {#if judged.value !== null || session.failure !== null}
+      <div class="inline">
         {@render links?.()}
-      </div>{/if}
+      </div>
+    {/if}
   </div>
   {#if judged.value !== null}
     {const { screen, faultAtMs, actions } = $derived(judged.value)}

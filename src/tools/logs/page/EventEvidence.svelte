@@ -23,7 +23,9 @@
       <p><strong>{t().checkTitle}</strong> {causes.check}</p>
     </div>
   {/if}
-  {#if lesson !== null}<p><LessonLink {lesson} /></p>{/if}
+  {#if lesson !== null}
+    <p><LessonLink {lesson} /></p>
+  {/if}
   {#if hasLines}
     <SourceLines lines={lines.slice(0, LINES_OPEN)} />
     {#if lineCount > LINES_OPEN}
@@ -32,9 +34,11 @@
           {t().moreLines(number(lineCount - LINES_OPEN), lineCount - LINES_OPEN)}
         </summary>
         <SourceLines lines={lines.slice(LINES_OPEN)} />
-        {#if lineCount > lines.length}<p>
+        {#if lineCount > lines.length}
+          <p>
             {t().linesNotListed(number(lineCount - lines.length))}
-          </p>{/if}
+          </p>
+        {/if}
       </details>
     {/if}
   {/if}

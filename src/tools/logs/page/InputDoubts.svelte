@@ -19,7 +19,9 @@
 </script>
 
 {#if advice === null}
-  {#each requestForOutput(cluster) as text (text)}<p class="fine"><WithCommands {text} /></p>{/each}
+  {#each requestForOutput(cluster) as text (text)}
+    <p class="fine"><WithCommands {text} /></p>
+  {/each}
 {:else}
   {#if advice.doubts.length > 0}
     <div class="doubts callout stack" data-testid="restart-doubts">

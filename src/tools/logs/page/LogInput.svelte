@@ -69,7 +69,8 @@
     oninput={() => (isEmpty = false)}
     onkeydown={(event) => {
       if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit(event);
-    }}></textarea>
+    }}
+  ></textarea>
   {#if isEmpty}<p class="error" role="alert">{t().pasteFirst}</p>{/if}
   <div class="inline">
     <button type="submit" class="large primary">{t().readButton}</button>

@@ -17,7 +17,14 @@
 
 {#if incident.origin === 'own'}<NewestOutput rivals={advice.rivals} />{/if}
 <ul class="stack" data-testid="restart-advice">
-  {#each showsAll ? advice.rows : advice.rows.slice(0, ROWS_SHOWN) as { subject, tone, answer, reason } (subject)}
+  {#each
+    showsAll ? advice.rows : advice.rows.slice(0, ROWS_SHOWN) as {
+      subject,
+      tone,
+      answer,
+      reason,
+    } (subject)
+  }
     <li>
       <ToneLine {tone}><strong>{t().restartAnswer(subject, answer)}</strong> {reason}</ToneLine>
     </li>

@@ -33,10 +33,9 @@
   <ReadStatus />
   {#if incident !== null}
     <LineAnswers {incident} />
-    {#if story?.episodes.length}<NextStepCard next={story.next} /><StoryEvents
-        episodes={story.episodes}
-        {incident}
-      />{/if}
+    {#if story?.episodes.length}
+      <NextStepCard next={story.next} /><StoryEvents episodes={story.episodes} {incident} />
+    {/if}
     <div class="callout inline spread">
       <div role="status">{t().noPartitions}<ReadCounts evidence={incident.evidence} /></div>
       <button type="button" onclick={logs.clear}>{t().clearButton}</button>

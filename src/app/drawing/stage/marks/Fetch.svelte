@@ -35,10 +35,9 @@
       stroke-linecap="round"
     />
     <Texts {texts} />
-    {#if fetch.isRejected}<Verdict
-        tone="bad"
-        transform="translate({box.x} {box.y}) scale(0.7)"
-      />{/if}
+    {#if fetch.isRejected}
+      <Verdict tone="bad" transform="translate({box.x} {box.y}) scale(0.7)" />
+    {/if}
     {#if highWatermark !== null}
       <path
         d="M-10 {box.y}h20v16h-8.5V{height / 2 - 4}h-3V{box.y + 16}h-8.5z"
@@ -49,6 +48,8 @@
         {highWatermark > 99 ? '' : highWatermark}
       </text>
     {/if}
-    {#if batch !== null}<g transform="translate(0 -2)"><Batch {batch} /></g>{/if}
+    {#if batch !== null}
+      <g transform="translate(0 -2)"><Batch {batch} /></g>
+    {/if}
   </Selectable>
 </g>

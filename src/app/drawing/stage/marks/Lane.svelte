@@ -41,23 +41,19 @@
       stroke-dasharray={isEmpty ? '2 5' : undefined}
     />
     <Head {head} {brokerId} {leads} {down} />
-    {#if crown !== null}<g opacity={crown.opacity}><Icon {...crown} /></g>{/if}
+    {#if crown !== null}
+      <g opacity={crown.opacity}><Icon {...crown} /></g>
+    {/if}
     <Texts texts={[...lane.epoch, ...details, ...(elsewhere === null ? [] : [elsewhere])]} />
   </Selectable>
 
   {#each lane.edges as edge (edge.key)}<Edge {edge} />{/each}
-  {#if slot !== null}<rect
-      class="slot"
-      data-testid="log-end"
-      {...slot}
-      rx={slot.height * 0.15}
-    />{/if}
-  {#if lane.unflushed !== null}<rect
-      class="unflushed"
-      data-testid="unflushed"
-      {...lane.unflushed}
-      rx="11"
-    />{/if}
+  {#if slot !== null}
+    <rect class="slot" data-testid="log-end" {...slot} rx={slot.height * 0.15} />
+  {/if}
+  {#if lane.unflushed !== null}
+    <rect class="unflushed" data-testid="unflushed" {...lane.unflushed} rx="11" />
+  {/if}
   {#each kept as cell, place (keys[place])}
     <Selectable
       selection={{ kind: 'record', broker: brokerId, offset: cell.offset }}

@@ -32,9 +32,11 @@
       bind:value={typed[name]}
     />
   </label>
-  {#if problem !== null && isWrong}<p {id} class="fine error" role="alert">
+  {#if problem !== null && isWrong}
+    <p {id} class="fine error" role="alert">
       {problemText(problem)}
-    </p>{/if}
+    </p>
+  {/if}
   {#if warning !== null}<p class="fine" role="status">{warning}</p>{/if}
 {/each}
 

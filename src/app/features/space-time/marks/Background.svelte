@@ -58,9 +58,9 @@
       width={box.width}
       height={box.height}
       rx={state.look === 'leads' ? 2 * k : 0}
-      fill={state.look === 'runs' || state.epoch === null || state.epoch < 0
-        ? 'var(--ink3)'
-        : look.fill}
+      fill={
+        state.look === 'runs' || state.epoch === null || state.epoch < 0 ? 'var(--ink3)' : look.fill
+      }
     />
   {/if}
   {#if crown !== null}

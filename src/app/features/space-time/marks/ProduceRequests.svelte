@@ -17,7 +17,9 @@
   const { marks, scale: k, index, patterns, selection, onpick }: Props = $props();
 </script>
 
-{#each marks as { request, sentFrame, settledFrame, turnFrames, bar, title, name, outcome, y } (request)}
+{#each
+  marks as { request, sentFrame, settledFrame, turnFrames, bar, title, name, outcome, y } (request)
+}
   {const isOpen = $derived(settledFrame === null || settledFrame > index)}
   {const isLost = $derived(turnFrames.findLastIndex((frame) => frame <= index) % 2 === 0)}
   {const later = $derived(sentFrame > index)}

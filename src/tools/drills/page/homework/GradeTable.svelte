@@ -61,14 +61,16 @@
       >
         {t().downloadByStudent}
       </button>
-      {#if isFirst}<button
+      {#if isFirst}
+        <button
           type="button"
           onclick={() => {
             download('grades.csv', csvByTask(roster, results));
           }}
         >
           {t().downloadByTask}
-        </button>{/if}
+        </button>
+      {/if}
     </div>
   </div>
   {#if isFirst}<p class="fine">{t().legend}</p>{/if}
@@ -114,7 +116,8 @@
           <td colspan={hasList ? 2 : 1}></td>
           {#each tasks as { id }, at (id)}
             <td class="count">
-              <b>{rows.filter(({ cells }) => cells[at]?.solved === 'yes').length}</b> / {rows.length}
+              <b>{rows.filter(({ cells }) => cells[at]?.solved === 'yes').length}</b> /
+              {rows.length}
             </td>
           {/each}
         </tr>

@@ -83,7 +83,9 @@
             </p>
           {/if}
           {#if moves.length > 0}<pre>{moves.join('\n')}</pre>{/if}
-          {#if replayable.includes(task)}<p><a href="{hash}/{at + 1}">{t().watch}</a></p>{/if}
+          {#if replayable.includes(task)}
+            <p><a href="{hash}/{at + 1}">{t().watch}</a></p>
+          {/if}
         </li>
       {:else}
         {#if session.failure === null}<li class="card stack">{t().checking}</li>{/if}

@@ -78,7 +78,9 @@
                 >
                   {clusterPage().missingButton(missingFrom.length)}
                 </button>
-              {:else}0{/if}
+              {:else}
+                0
+              {/if}
             </td>
           </tr>
           {#if opened === broker}

@@ -17,9 +17,11 @@
 
 <!-- A line never breaks inside an option. -->
 {#snippet words(text: string)}
-  {#each text.split(/( )/) as word, at (at)}<span class={{ flag: word.startsWith('--') }}>
+  {#each text.split(/( )/) as word, at (at)}
+    <span class={{ flag: word.startsWith('--') }}>
       {word}
-    </span>{/each}
+    </span>
+  {/each}
 {/snippet}
 
 <ol class="stack" data-testid="next-steps">

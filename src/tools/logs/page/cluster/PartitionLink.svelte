@@ -23,7 +23,8 @@
     incident.positions.set(position, {
       state: partition.stateIndex ?? Infinity,
       time: partition.laterAt,
-    })}
+    })
+  }
 >
   {#if children}{@render children()}{:else}{partitionName(partition)}{/if}
 </a>

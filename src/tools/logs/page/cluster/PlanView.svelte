@@ -25,9 +25,11 @@
 <div class="plan" data-testid="restart-plan">
   <section class="card stack">
     <h2>{summary}</h2>
-    {#if startWarnings.length > 0}<ToneLine tone="warning">
+    {#if startWarnings.length > 0}
+      <ToneLine tone="warning">
         <b>{paragraph(startWarnings)}</b>
-      </ToneLine>{/if}
+      </ToneLine>
+    {/if}
     {#if batches.length > 0}
       <p class="muted">{paragraph(caveats)}</p>
       <ol class="stack">
@@ -44,7 +46,9 @@
     {#if blocked.length > 0}
       <h3>{t().blockedTitle}</h3>
       <ul class="stack">
-        {#each blocked as text (text)}<li><ToneLine tone="bad">{text}</ToneLine></li>{/each}
+        {#each blocked as text (text)}
+          <li><ToneLine tone="bad">{text}</ToneLine></li>
+        {/each}
       </ul>
     {/if}
     {#if warnings.length > 0}

@@ -36,10 +36,12 @@
   </ul>
   {#if episodes.length > 0}<h2>{clusterReport().episodesTitle}</h2>{/if}
   {#if story.series.length > 0}<SeriesChart {story} />{/if}
-  {#if story.historyCaveats.length > 0}<p class="muted">
+  {#if story.historyCaveats.length > 0}
+    <p class="muted">
       <ToneMark tone="warning" />
       {paragraph(story.historyCaveats)}
-    </p>{/if}
+    </p>
+  {/if}
   {#if episodes.length > 0}<StoryEvents {episodes} {incident} />{/if}
   {#if !isAsked}<LineAnswers {incident} />{/if}
   {#if episodes.length === 0 && incident.origin === 'own'}<p class="muted">{t().noEpisodes}</p>{/if}
