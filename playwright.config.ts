@@ -88,7 +88,8 @@ export default defineConfig({
     { name: 'benchmark', testMatch: BENCHMARK_TEST, dependencies: ['chromium-nightly'] },
   ],
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --host 127.0.0.1 --port ${port} --strictPort`,
+    // Without the last flag, Vite refuses to serve the tests while `npm start` is running.
+    command: `node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --host 127.0.0.1 --port ${port} --strictPort --bypass-lock`,
     url: `http://127.0.0.1:${port}/`,
     timeout: WAIT_MS,
     // A server that already runs may show another working tree.

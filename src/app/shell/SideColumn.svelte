@@ -139,7 +139,7 @@
           }}
         />
       {/if}
-    {:else if entry === undefined}
+    {:else if entry === undefined && inspector.tab !== 'why'}
       <p class="headline" data-testid="headline">
         {prompts.question?.ask ?? captionText(caption.text).headline}
       </p>

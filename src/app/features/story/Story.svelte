@@ -101,22 +101,32 @@
     rows[from + move]?.focus();
   }
 
-  /** Each new entry is scrolled into view with the line after it, or from its top if it is too long for that. */
+  /** The room that is kept free under the entry, for the line after it. In px. */
+  const LINE_HEIGHT = 38;
+
+  /**
+   * Scrolls each new entry into view, from its top if it is too long. An entry that grows is kept in view, unless the user
+   * has scrolled away from it.
+   */
   function reveal(item: HTMLElement): () => void {
     // Each of these brings another entry.
-    [split, current, entry?.body, caption.isAhead, isFolded];
+    [split, current, entry?.body, isFolded];
     const box = item.closest('[data-scrolls]');
-    const request = requestAnimationFrame(() => {
-      if (box === null) return;
+    let isNew = true;
+    const observer = new ResizeObserver(() => {
+      if (box === null || item.offsetParent === null) return;
       const [shown, { top, bottom }] = [box.getBoundingClientRect(), item.getBoundingClientRect()];
       const below = Math.max(0, bottom + LINE_HEIGHT - shown.bottom);
-      box.scrollTop += Math.min(below, top - shown.top - (isFolded ? LINE_HEIGHT : 0));
+      if (isFolded && isNew) box.scrollTop = 0;
+      else if (!isFolded && (isNew || (top >= shown.top && top < shown.bottom)))
+        box.scrollTop += Math.min(below, top - shown.top);
+      isNew = false;
     });
+    observer.observe(item);
     return () => {
-      cancelAnimationFrame(request);
+      observer.disconnect();
     };
   }
-  const LINE_HEIGHT = 38;
 </script>
 
 {#snippet linkRows(arePast: boolean)}
