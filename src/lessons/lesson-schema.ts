@@ -84,7 +84,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     modelId: v.picklist(MODELS.map(({ id }) => id)),
     /** What it is taken from: incidents, recorded runs, proposals. */
     sources: optional(many(source)),
-    /** The internals that its texts mention. The stage shows them at the Basic level too. */
+    /** The internals that its texts mention. The stage shows them even while the other internals are hidden. */
     internals: optional(many(v.picklist(INTERNALS))),
     /** The marks that stay off the stage until a step names them in its subject. */
     withholds: optional(many(v.picklist(WITHHOLDABLE))),

@@ -15,7 +15,7 @@ export function keyTable(): readonly (readonly [keys: string, action: string])[]
     ['Ctrl+Shift+Z', t().redo],
     ['b', t().branch],
     ['w', t().openWhy],
-    ['n', t().openNotes],
+    ['n', t().openStory],
     ['s', t().toggleView],
     ['/', t().runCommand],
     ['i', t().savePicture],

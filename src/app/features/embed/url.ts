@@ -14,7 +14,7 @@ import type { Theme } from '../../ui/theme.svelte';
 
 /** What of the page an embedded page can show, in the order in which it stands. */
 export const PARTS = [
-  /** The cluster at the Basic level, with the internals that the scenario is about. */
+  /** The cluster, with only those internals that the scenario is about. */
   'stage',
   /** The caption, with Back, Next and the number of the step. It has a step's headline and explanation, or else an event. With `panel`, it has only the headline. */
   'sentence',
@@ -65,7 +65,7 @@ const KNOWN: readonly string[] = [
   'resize',
   /** The host page's origin, such as `https://school.example`. Only that page exchanges messages with the iframe. Without it, only the messages of `resize` and `clicker` pass. */
   'origin',
-  /** `1` saves position and progress in the browser, and follows the reader's choice of Basic or Internals. */
+  /** `1` saves position and progress in the browser, and follows the reader's choice of whether to show the internals. */
   'store',
 ];
 
