@@ -4,7 +4,6 @@ export { boundaryX, cellBox, stageColumns } from './stage/layout/columns';
 export { describeFrame } from './stage/layout/describe';
 export {
   stageLayout,
-  phoneRowsHeight,
   phoneStageHeight,
   READABLE_SCALE,
   stageScale,

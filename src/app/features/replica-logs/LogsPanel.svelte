@@ -29,7 +29,7 @@
   }
 </script>
 
-<div class="top" data-replaces-stage={shown === 'records' || undefined}>
+<div class="top">
   <SegmentedSwitch
     label={t().tables}
     options={[

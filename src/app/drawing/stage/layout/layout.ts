@@ -78,11 +78,6 @@ const EDGE = { top: 46, roomyTop: 60, bottom: 8, roomyBottom: 20, side: 34 };
 const BAR_HEIGHT = 28;
 /** The width that the rest of the layout gains when the clients' cards and their wires are left out. */
 const WITHOUT_CLIENTS = 440;
-const HIGHEST_PHONE_ROW = 230;
-/** The extra height that a phone gives the rows, so that a row can move apart when its broker leaves the ISR. */
-const ROWS_SLACK = 24;
-/** If the rows on a phone are taller than this in total, the clients' cards get a second line. */
-const HIGH_ROWS = 470;
 /**
  * A lesson's preferred widths: of an offset's column, of the notes, and the most that is added to the clients' wires. The notes
  * widen only while the columns stay `leastPitch` times as wide as usual.
@@ -170,13 +165,12 @@ function stackedRest(contents: Contents): number {
 
 /**
  * The height in pixels that the stage needs on a phone. Published embeds compute their iframe's height from it, so it must never
- * grow. With `rowsHeight`, the brokers' rows get at least that many pixels.
+ * grow.
  */
 export function phoneStageHeight(
   brokers: number,
   internals: readonly Internal[] = [],
   run: Pick<RunInfo, 'partitions' | 'capabilities'> | null = null,
-  rowsHeight = 0,
 ): number {
   const hasController = run?.capabilities.controller ?? true;
   const hasPartitionBar = (run?.partitions.length ?? 0) > 0;
@@ -185,25 +179,12 @@ export function phoneStageHeight(
   const { length } = internals;
   const details = !hasController ? 40 : detailsOf(contents) ? 16 + 17 * Math.min(length, 4) : 0;
   const card = hasThirdCard(contents) ? 46 + CARD_LINE * Math.min(length, 5) : 0;
-  const published =
+  return (
     (hasController ? 140 : 112) +
     (hasPartitionBar ? BAR_HEIGHT : 0) +
     Math.max(1, brokers) * (76 + details) +
-    card;
-  const more =
-    (rowsHeight > HIGH_ROWS ? STACK.clients.max - STACK.clients.min : 0) +
-    (length > 0 && card > 0 ? CARD_LINE * (1 + Math.min(length, 5)) : 0);
-  return Math.max(
-    published,
-    rowsHeight === 0 ? 0 : Math.ceil(rowsHeight + stackedRest(contents) + more),
+    card
   );
-}
-
-/**
- * The height in pixels for the brokers' rows on a phone: about half of the screen, or less if there are too few brokers to fill it.
- */
-export function phoneRowsHeight(brokers: number, screenHeight: number): number {
-  return Math.min(screenHeight / 2 + ROWS_SLACK, brokers * HIGHEST_PHONE_ROW);
 }
 
 /** The smallest scale that is still readable. It shrinks the stage's smallest font from 14 px to 11 px. */

@@ -271,7 +271,7 @@ test('lesson 7’s proposal stays a card, and its comparison stands at the contr
         subject.isNamed && transition.flights.some(({ check }) => check?.error),
     ),
   );
-  const high = { width: 390, height: phoneStageHeight(3, [], null, 446), phone: true };
+  const high = { width: 390, height: 624, phone: true };
   for (const size of [...Object.values(sizesFor(3)), high]) {
     const { requests, comparisons, layout } = stillOf(frame, size);
     expect(requests.find(({ tone }) => tone === 'bad')?.texts[0]?.text).toBe('AlterPartition');
