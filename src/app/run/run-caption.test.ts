@@ -45,7 +45,7 @@ const during = (ms: number) => {
 };
 
 test.each([false, true])(
-  'after the lead-in, Next shows only the caption of the step that it plays to (reduced motion: %s)',
+  'after the lead-in, Next shows only the name of the step that it plays to, and then its caption (reduced motion: %s)',
   async (reducedMotion) => {
     const context = await open('leader-and-followers', { reducedMotion });
     const { player, run, session } = context;
@@ -55,18 +55,20 @@ test.each([false, true])(
       player.playToNextStop();
       const seen = await watch(context, () => player.playing);
       const step = run.steps.find(({ frame }) => frame === session.position);
-      if (step !== undefined) expect(seen.map(({ text }) => text)).toEqual([...leadIn, step.text]);
+      if (step === undefined) continue;
+      expect(seen.map(({ text }) => text)).toEqual([...leadIn, step.name, step.text]);
+      expect(seen.at(-1)?.pictured).toBeGreaterThanOrEqual(step.eventAt ?? step.frame);
     }
   },
 );
 
-test('a pause on the way keeps the step’s caption, and a scrub to the same place shows the event', async () => {
+test('a pause on the way keeps the step’s name, and a scrub to the same place shows the event', async () => {
   const { player, session, caption, run } = await open('leader-and-followers', { at: 16 });
   player.playToNextStop();
   await pass(300);
   expect(caption.isAhead).toBe(true);
   player.toggle();
-  expect(caption.text).toBe(run.steps.find(({ frame }) => frame > 16)?.text);
+  expect(caption.text).toBe(run.steps.find(({ frame }) => frame > 16)?.name);
   expect(caption.isAhead).toBe(true);
   player.seek(session.index);
   expect(caption.isAhead).toBe(false);

@@ -42,13 +42,13 @@ async function open(scenarioId: string, { at = 'start', asks = false } = {}) {
 describe.each([LESSON, 'leader-failover', 'deposed-leader-is-fenced'])(
   '150 moves through %s',
   (id) => {
-    test('need no worker, skip at most a tenth of the time, and keep the steps’ captions', async () => {
+    test('need no worker, skip at most a tenth of the time, and show only the steps’ names and captions', async () => {
       const { player, session, caption, run, times, clock, frameRequests } = await open(id);
       const seen = range(151).map((move) => {
         const position = positionAt(times, (timeAt(times, Infinity) * move) / 150);
         player.seek(position);
         expect(session.position).toBe(position);
-        return { ms: clock(), text: caption.text };
+        return { ms: clock(), text: caption.text, isAhead: caption.isAhead };
       });
       expect(frameRequests()).toBe(0);
       const skips = pairs(seen, (one, next) => next.ms - one.ms);
@@ -58,7 +58,10 @@ describe.each([LESSON, 'leader-failover', 'deposed-leader-is-fenced'])(
         ...run.steps.map(({ text }) => text),
         ...run.questions.map(({ leadUp }) => leadUp),
       ];
-      expect(seen.filter(({ text }) => !captions.includes(text))).toEqual([]);
+      const names = run.steps.map(({ name }) => name);
+      expect(
+        seen.filter(({ text, isAhead }) => !(isAhead ? names : captions).includes(text)),
+      ).toEqual([]);
     });
   },
 );
@@ -112,7 +115,7 @@ test('a step’s slider follows playing time, and ends on whole frames', () => {
 
 describe('Kafka replication in one minute', () => {
   test('plays for 50 to 75 s on a fake clock, with at most twelve captions at 20 letters a second', async () => {
-    const { player, caption } = await open(ONE_MINUTE.scenarioId);
+    const { player, caption, run } = await open(ONE_MINUTE.scenarioId);
     fakeClock();
     const shownMs = new Map<string, number>();
     player.toggle();
@@ -123,7 +126,8 @@ describe('Kafka replication in one minute', () => {
     const totalMs = [...shownMs.values()].reduce((sum, ms) => sum + ms);
     expect(totalMs).toBeGreaterThanOrEqual(50_000);
     expect(totalMs).toBeLessThanOrEqual(75_000);
-    expect(shownMs.size).toBeLessThanOrEqual(12);
+    const isName = (text: string) => run.steps.some(({ name }) => name === text);
+    expect([...shownMs.keys()].filter((text) => !isName(text)).length).toBeLessThanOrEqual(12);
     // The last caption stays.
     expect([...shownMs].slice(0, -1).filter(([text, ms]) => ms < 50 * text.length)).toEqual([]);
   });

@@ -29,6 +29,9 @@ const producer = (config: Record<string, string | number | boolean>): Command =>
   config,
 });
 const sandbox = (...commands: readonly Command[]) => sandboxWith({}, commands);
+/** A sandbox with Kafka's default lag limit, which is as long as a request's timeout. */
+const withDefaultLagLimit = (...commands: readonly Command[]) =>
+  sandboxWith({ replicaLagTimeMaxMs: '30000' }, commands);
 const cluster = (...commands: readonly Command[]) => sandboxWith({}, commands, newClusterSandbox());
 const PAUSE = { kind: 'paused' } as const;
 const LOSS = { kind: 'lost' } as const;
@@ -42,7 +45,7 @@ function afterExperiment(track: TrackHandle, experiment: Experiment) {
 
 describe('overlapping faults', () => {
   test('a slow disk and a crash are both named, with why the healthy broker left the ISR and a way out', async () => {
-    const track = await sandbox(slow(2), wait(10_000), crash(1), wait(80_000));
+    const track = await withDefaultLagLimit(slow(2), wait(10_000), crash(1), wait(80_000));
     const { headline, mechanism, lines, recovery, remedy } = read(track, PAUSE);
     expect([headline, mechanism, ...lines, recovery]).toMatchInlineSnapshot(`
       [
@@ -253,7 +256,7 @@ describe('a wait', () => {
   });
 
   test('that a lower lag limit shortens gives the price of that limit', async () => {
-    const remedy = await afterExperiment(await sandbox(), 'slowDisk').remedy();
+    const remedy = await afterExperiment(await withDefaultLagLimit(), 'slowDisk').remedy();
     expect(remedy?.effect).toMatch(
       /^Writes paused for [34]\d s with \S+=30000, against 1\d s with replica\.lag\.time\.max\.ms=10000\.$/,
     );

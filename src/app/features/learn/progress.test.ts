@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunInfo } from '#worker/protocol/index';
+import { GOALS_KEY } from '../../ui/saved-work/keys';
 import { profileWith } from '../../ui/saved-work/testing/tabs';
 import { LessonProgress } from './progress.svelte';
 
@@ -48,4 +49,13 @@ test('a goal shows once it is stored', async () => {
   expect(progress.metGoals).toEqual([]);
   await work.settled();
   expect(progress.metGoals).toEqual(['shrink']);
+});
+
+test('stored goals open although they name one that the sandbox no longer sets', async () => {
+  const work = await profileWith().openTab();
+  work.update(GOALS_KEY, () => 'commit shrink election');
+  const progress = new LessonProgress(work);
+  progress.sawGoals({ kind: 'sandbox', goals: { stall: 3 } } as RunInfo, 5);
+  await work.settled();
+  expect(progress.metGoals).toEqual(['shrink', 'election', 'stall']);
 });
