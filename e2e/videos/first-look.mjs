@@ -8,7 +8,11 @@ export default {
     const { page } = tour;
     const button = (name) => page.getByRole('button', { name, exact: true });
     const onStage = (name) => page.getByTestId('stage').getByRole('button', { name }).first();
-    const slider = page.getByRole('slider');
+    const slider = page.getByRole('slider', { name: 'Timeline' });
+    const chooseMore = async (name) => {
+      await tour.click(button('More actions'), '“⋯”');
+      await tour.click(button(name), `“${name}”`);
+    };
 
     await tour.chapter('The stage');
     await tour.point({ locator: onStage(/^Broker 1,/), x: 0.3, y: 0.4 });
@@ -32,7 +36,7 @@ export default {
     await tour.chapter('The timeline');
     await tour.say('Shift and an arrow key jump to the next step.');
     await tour.press('Shift+ArrowRight', 2);
-    await tour.say('The timeline shows each broker’s role over the run. Drag to any moment.');
+    await tour.say('The timeline has a chapter for each step. Drag to any moment.');
     await tour.drag(
       { locator: slider, x: 0.24, y: 0.3 },
       { locator: slider, x: 0.5, y: 0.3 },
@@ -42,7 +46,7 @@ export default {
     await tour.keepPoster();
 
     await tour.chapter('Why');
-    await tour.click(button('Why?'), '“Why?”');
+    await tour.click(page.getByRole('tab', { name: 'Why' }), '“Why”');
     await tour.say(
       'The inspector names the rule behind each event, and the values that it compared.',
     );
@@ -52,14 +56,12 @@ export default {
     await tour.say('Now it explains the state of broker 3.');
 
     await tour.chapter('More detail');
-    await tour.click(button('Internals'), '“Internals”');
-    await tour.say('Internals adds the metadata log, the epochs, the sessions and the timers.');
-    await tour.click(button('Internals'), '“Internals”');
+    await chooseMore('Show the internals');
+    await tour.say('The internals are the metadata log, the epochs, the sessions and the timers.');
+    await chooseMore('Hide the internals');
     await tour.press('s');
     await tour.say('The space-time view has a line for each node and an arrow for each message.');
     await tour.press('s');
-    await tour.say(
-      'Press the question mark for all keys, or open the library for the other scenarios.',
-    );
+    await tour.say('Press the question mark for all keys, or open Learn for the other scenarios.');
   },
 };
