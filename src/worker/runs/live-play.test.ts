@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClusterConfig } from '#core/model';
 import { LIVE_MS_MAX } from '#core/limits';
 import { modelOf } from '#models/index';
@@ -51,12 +51,19 @@ const act = async (
   command: typeof CRASH | { type: 'start'; node: 1 } = CRASH,
 ) => (await tab.ask({ type: 'perform', command, after: frames - 1 })).run;
 
+/** A stored run has the time of its saving, so two runs are equal only if they are saved at the same time. */
+function freezeDate(): void {
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+}
+
 async function contentsOf(store: KeyValue, runId: string) {
   const keys = (await store.keys()).filter((key) => key.includes(runId)).toSorted();
   return JSON.stringify([keys, await store.read(keys)]).replaceAll(runId, 'ID');
 }
 
 test('the stored form does not depend on ticks or on what was trimmed, and reopens without a difference @full', async () => {
+  freezeDate();
   const stored = [];
   for (const [tickMs, aheadMs] of [
     [Infinity, 0],
@@ -88,6 +95,7 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
 test.each(sampled([0, 1, 40, 700, 2_300, 9_000], 2, 1))(
   'a command that trims the run itself stores what a trim and then the command would, %i ms after a repair',
   async (afterMs) => {
+    freezeDate();
     const stored = [];
     for (const isAtOnce of [false, true]) {
       const { tab, store, run, startMs } = await sandbox();
