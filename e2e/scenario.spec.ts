@@ -1,3 +1,4 @@
+import { boxOf } from './box-of';
 import { expect, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
@@ -70,11 +71,12 @@ test('the playhead is dragged', async ({ simulator, page }) => {
     const spoken = page.getByTestId('spoken');
     const dragTo = async (x: number): Promise<void> => {
       const from = await simulator.frame();
-      await page.mouse.move(x, 650);
+      await page.mouse.move(x, y + 20);
       await expect.poll(() => simulator.frame()).toBeGreaterThan(from);
     };
     await simulator.open('#/kafka/slow-follower/0');
     await simulator.tab('Why');
+    const { y } = await boxOf(simulator.timeline);
     await simulator.timeline.hover({ position: { x: 3, y: 20 } });
     const first = await simulator.sentence.innerText();
     await page.mouse.down();
@@ -85,7 +87,7 @@ test('the playhead is dragged', async ({ simulator, page }) => {
     await page.mouse.up();
     await expect(spoken).toContainText(`Frame ${await simulator.frame()}. `);
     // The sentence shown during the drag belonged to that frame.
-    await page.mouse.click(500, 650);
+    await page.mouse.click(500, y + 20);
     await expect(spoken).toContainText(held);
   });
 });
