@@ -16,8 +16,9 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
   await simulator.open(`${EXPERIMENT}/refuse`);
   await simulator.tab('Why');
   expect(await violationsInBothThemes(page), 'question').toEqual([]);
-  await simulator.tab('Config');
-  expect(await violationsInBothThemes(page, INSPECTOR), 'Config').toEqual([]);
+  await simulator.more('Configuration…');
+  expect(await violationsInBothThemes(page, DIALOG), 'Configuration').toEqual([]);
+  await page.keyboard.press('Escape');
   await page.getByTestId('more').click();
   expect(await violationsInBothThemes(page, { within: 'header' }), 'menu').toEqual([]);
   await page.keyboard.press('Escape');
@@ -125,7 +126,7 @@ test('a whole scenario can be learned with the keyboard alone @rest', async ({ s
   await simulator.press('w');
   await expect(page.locator('#side-panel')).toBeFocused();
   await simulator.press('n');
-  await expect(page.getByTestId('notes')).toBeVisible();
+  await expect(page.getByTestId('story')).toBeVisible();
   await simulator.press('?');
   await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
   await page.keyboard.press('Escape');

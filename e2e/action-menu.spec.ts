@@ -50,7 +50,7 @@ test('a broker’s menu works by pointer and by keyboard', async ({
     const menu = await page.getByTestId('menu').boundingBox();
     expect((menu?.x ?? 0) - x).toBeCloseTo(10, -1);
     await expect(page.getByTestId('menu')).toBeInViewport({ ratio: 1 });
-    await expect(simulator.inspector).toBeHidden();
+    await expect(simulator.why).toBeHidden();
     await menuItem(simulator, 'Isolate from the cluster').hover();
     await expect(preview(simulator)).toContainText('Broker 2 leaves the ISR after about');
     await expect(preview(simulator)).toContainText('Starts a branch');
@@ -58,8 +58,8 @@ test('a broker’s menu works by pointer and by keyboard', async ({
     expect(await violationsInBothThemes(page, { within: 'dialog' })).toEqual([]);
     await menuItem(simulator, 'Inspect').click();
     await expect(simulator.sentence).toContainText('Broker 2 is in the ISR');
-    await expect(simulator.inspector).toBeVisible();
-    await page.getByRole('button', { name: 'Close the inspector' }).click();
+    await expect(simulator.why).toBeVisible();
+    await simulator.tab('Story');
   });
 
   await test.step('a double click on Crash gives one command, and the lesson is one click away', async () => {

@@ -271,7 +271,7 @@ test.describe('11978bbb', () => {
     ]);
 
     await simulator.open(playlist.address);
-    await simulator.more('Export…');
+    await page.getByRole('button', { name: 'Export…' }).click();
     await openHandout(page);
     const slides = page.locator('article').getByTestId('slide');
     await expect(slides.getByAltText(playlist.slide.alt)).toHaveJSProperty(

@@ -34,7 +34,7 @@ const ITEMS: readonly PlaylistItem[] = [
 async function openDialog(simulator: SimulatorPage, format: string): Promise<Locator> {
   const code = await linkCode(writePlaylist({ title: 'My talk', items: ITEMS }, []));
   await simulator.open(`#/playlists/${code}`);
-  await simulator.more('Export…');
+  await simulator.page.getByRole('button', { name: 'Export…' }).click();
   const dialog = simulator.page.getByRole('dialog', { name: 'Export' });
   await dialog.getByRole('radio', { name: format }).check();
   return dialog;
@@ -118,7 +118,7 @@ test('the dialog says what an HTML file leaves out @rest', async ({ simulator, p
   const dialog = await openDialog(simulator, 'HTML file');
   await expect(dialog).toContainText('The link on “Try it” is left out');
   await simulator.open('#/playlists/talk-30');
-  await simulator.more('Export…');
+  await simulator.page.getByRole('button', { name: 'Export…' }).click();
   await expect(dialog).toContainText(/The slide “.*on call” is left out/);
   await expect(dialog).not.toContainText('The link on');
 });

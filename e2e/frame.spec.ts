@@ -53,7 +53,7 @@ test('a step that plays shows only its name, and a line of the story leads back 
 
   await story.getByRole('button', { name: /^The lag grows/ }).press('ArrowUp');
   await page.keyboard.press('Enter');
-  await expect(simulator.captionText).toContainText('broker 3');
+  await expect(simulator.captionText).toContainText('Broker 3 loses its link');
   await expect(story.getByRole('button', { name: /^Broker 3 cannot fetch/ })).toHaveCount(0);
   await expect(simulator.caption).toBeFocused();
 });

@@ -65,7 +65,7 @@ test('the presenter window names the step and previews the next caption', async 
       /after step Three brokers in the ISR/,
     );
     await simulator.tab('Story');
-    await expect(page.getByTestId('notes').locator('[aria-current="step"]')).toContainText(
+    await expect(page.getByTestId('caption')).toContainText(
       'Three brokers in the ISR',
     );
     await page.keyboard.press('p');

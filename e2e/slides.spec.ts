@@ -66,7 +66,7 @@ test('a picture, code and a link survive a reload, and appear in the handout', a
   await expect(page.getByTestId('slide-preview').first()).toContainText(CODE);
   expect(await violationsInBothThemes(page)).toEqual([]);
   await page.reload();
-  await simulator.more('Export…');
+  await page.getByRole('button', { name: 'Export…' }).click();
   await openHandout(page);
   const slide = page.locator('article').getByTestId('slide').first();
   const { width } = PNG.sync.read(PICTURE);
