@@ -65,9 +65,7 @@ test('the presenter window names the step and previews the next caption', async 
       /after step Three brokers in the ISR/,
     );
     await simulator.tab('Story');
-    await expect(page.getByTestId('caption')).toContainText(
-      'Three brokers in the ISR',
-    );
+    await expect(page.getByTestId('caption')).toContainText('Three brokers in the ISR');
     await page.keyboard.press('p');
     await expect(currentStep(page)).toHaveText('Three brokers in the ISR');
   });

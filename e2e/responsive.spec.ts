@@ -155,7 +155,11 @@ test('at every size, the stage is in view with its control, and Next is within f
   const next = page.locator('#next-button');
   const lesson = '#/kafka/follower-leaves-the-isr';
   await simulator.open(`${lesson}/lagging`);
-  for (let tabs = 0; tabs < 5 && (await page.locator('#next-button:focus').count()) === 0; tabs += 1)
+  for (
+    let tabs = 0;
+    tabs < 5 && (await page.locator('#next-button:focus').count()) === 0;
+    tabs += 1
+  )
     await page.keyboard.press('Tab');
   await expect(next).toBeFocused();
   for (const [place, control] of [
@@ -252,10 +256,7 @@ test('Escape and a click elsewhere close the folded navigation', async ({ simula
   await simulator.expectHash('#/teach');
 });
 
-test('a phone shows how to act in the sandbox', async ({
-  simulator,
-  page,
-}) => {
+test('a phone shows how to act in the sandbox', async ({ simulator, page }) => {
   await simulator.open('#/sandbox');
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.getByText(/^Tap a broker/)).toBeInViewport({ ratio: 1 });

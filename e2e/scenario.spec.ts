@@ -80,14 +80,14 @@ test('the playhead is dragged', async ({ simulator, page }) => {
     await simulator.timeline.hover({ position: { x: 3, y: 20 } });
     const first = await simulator.sentence.innerText();
     await page.mouse.down();
-    await dragTo(500);
+    await dragTo(250);
     await expect(simulator.sentence).not.toHaveText(first);
     const held = `Frame ${await simulator.frame()}. ${await simulator.sentence.innerText()}`;
     await dragTo(900);
     await page.mouse.up();
     await expect(spoken).toContainText(`Frame ${await simulator.frame()}. `);
     // The sentence shown during the drag belonged to that frame.
-    await page.mouse.click(500, y + 20);
+    await page.mouse.click(250, y + 20);
     await expect(spoken).toContainText(held);
   });
 });

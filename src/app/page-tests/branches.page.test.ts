@@ -1,6 +1,35 @@
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { button, byRole, cancelDialog, click, command, commandForm, dialog, expectAbsent, expectSentence, expectText, field, fill, find, frame, idle, leaveLearn, link, load, more, open, openLearn, press, reload, savedFile, sentence, tab, textOf, upload } from '../testing/user';
+import {
+  button,
+  byRole,
+  cancelDialog,
+  click,
+  command,
+  commandForm,
+  dialog,
+  expectAbsent,
+  expectSentence,
+  expectText,
+  field,
+  fill,
+  find,
+  frame,
+  idle,
+  leaveLearn,
+  link,
+  load,
+  more,
+  open,
+  openLearn,
+  press,
+  reload,
+  savedFile,
+  sentence,
+  tab,
+  textOf,
+  upload,
+} from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const START = 'Start a run with these settings';

@@ -1,7 +1,34 @@
 import { fireEvent, within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
 import { expectNumbers } from '../testing/metrics';
-import { act, button, byRole, cancelDialog, click, command, commandForm, expectAbsent, expectSentence, expectText, field, fill, find, frame, lastFrame, menuItem, more, open, press, pressOn, reload, sentence, stayPausedAfterActions, tab, textOf, upload } from '../testing/user';
+import {
+  act,
+  button,
+  byRole,
+  cancelDialog,
+  click,
+  command,
+  commandForm,
+  expectAbsent,
+  expectSentence,
+  expectText,
+  field,
+  fill,
+  find,
+  frame,
+  lastFrame,
+  menuItem,
+  more,
+  open,
+  press,
+  pressOn,
+  reload,
+  sentence,
+  stayPausedAfterActions,
+  tab,
+  textOf,
+  upload,
+} from '../testing/user';
 
 beforeEach(stayPausedAfterActions);
 

@@ -1,6 +1,27 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { act, all, button, click, expectAbsent, expectSentence, expectText, find, frame, lastFrame, link, load, more, open, openLearn, press, reload, sentence, tab, textOf } from '../testing/user';
+import {
+  act,
+  all,
+  button,
+  click,
+  expectAbsent,
+  expectSentence,
+  expectText,
+  find,
+  frame,
+  lastFrame,
+  link,
+  load,
+  more,
+  open,
+  openLearn,
+  press,
+  reload,
+  sentence,
+  tab,
+  textOf,
+} from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const LESSON = '#/kafka/slow-follower';

@@ -282,6 +282,6 @@ test('the audience does not see the name of a step that answers an upcoming ques
   const steps = await screen.findByRole('list', { name: 'Steps' });
   expect(steps.textContent).toContain('The whole ISR crashes');
   expect(steps.innerHTML).not.toContain('The partition is offline');
-  await click(await screen.findByRole('button', { name: 'Answer' }));
+  await click(button('Answer', steps));
   await expect.poll(() => steps.textContent).toContain('The partition is offline');
 });

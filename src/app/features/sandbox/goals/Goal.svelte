@@ -63,11 +63,11 @@
   {@attach keepFocus}
 >
   <div class="kicker">
-      <MenuButton look="link" title={t().allGoals(metCount, SANDBOX_GOALS.length)} items={allGoals}>
-        {goal === undefined
-          ? t().allMet
-          : t().number(SANDBOX_GOALS.indexOf(goal) + 1, SANDBOX_GOALS.length)}
-      </MenuButton>
+    <MenuButton look="link" title={t().allGoals(metCount, SANDBOX_GOALS.length)} items={allGoals}>
+      {goal === undefined
+        ? t().allMet
+        : t().number(SANDBOX_GOALS.indexOf(goal) + 1, SANDBOX_GOALS.length)}
+    </MenuButton>
     <span class="met" role="status">
       {#if newest !== undefined}
         <span aria-hidden="true"><Check /> {t()[newest]}</span>
