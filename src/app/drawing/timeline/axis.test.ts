@@ -70,8 +70,8 @@ const runs = fc
   .map(([stretches, options]) => axisFor(stretches, options));
 
 describe('the axis of any run', () => {
-  test('covers the run, ascends, and finds each position again', () => {
-    fc.assert(
+  test('covers the run, ascends, and finds each position again', async () => {
+    await fc.assert(
       fc.property(runs, ({ axis, last }) => {
         expect([axis.positionAt(-1), axis.positionAt(axis.length)]).toEqual([0, last]);
         const positions = range(101).map((at) => (last * at) / 100);
@@ -83,8 +83,8 @@ describe('the axis of any run', () => {
     );
   });
 
-  test('gives every step 24 px, and a press at its end goes to its last frame', () => {
-    fc.assert(
+  test('gives every step 24 px, and a press at its end goes to its last frame', async () => {
+    await fc.assert(
       fc.property(runs, ({ axis, steps, width }) => {
         const chapters = axis.pieces.filter(({ kind }) => kind === 'chapter');
         expect(chapters.map(({ step }) => step)).toEqual(steps);
