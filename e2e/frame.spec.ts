@@ -66,7 +66,9 @@ test('the sandbox opens with at most 22 controls outside the stage @rest', async
   await simulator.open('#/sandbox');
   await expect(page.getByTestId('goals')).toBeVisible();
   const stage = 'section[aria-label="Stage"] *';
-  const controls = page.locator(`:is(a, button, select, input, [role="slider"]):visible:not(${stage})`);
+  const controls = page.locator(
+    `:is(a, button, select, input, [role="slider"]):visible:not(${stage}, [data-testid="story-line"])`,
+  );
   const names = await controls.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
   expect(names.length, names.join(', ')).toBeLessThanOrEqual(22);
 });

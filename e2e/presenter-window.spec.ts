@@ -58,14 +58,14 @@ test('the presenter window names the step and previews the next caption', async 
   simulator,
   page,
 }) => {
-  await test.step('between two steps, the timeline, the notes and the presentation name the same step', async () => {
+  await test.step('between two steps, the timeline, the story and the presentation name the same step', async () => {
     await simulator.open('#/kafka/slow-follower/10');
     await expect(simulator.timeline).toHaveAttribute(
       'aria-valuetext',
       /after step Three brokers in the ISR/,
     );
     await simulator.tab('Story');
-    await expect(page.getByTestId('caption')).toContainText(
+    await expect(page.locator('li:has(+ [aria-current="step"])')).toContainText(
       'Three brokers in the ISR',
     );
     await page.keyboard.press('p');

@@ -137,7 +137,7 @@ export class SimulatorPage {
   async openLearn(): Promise<Locator> {
     const learn = this.page.getByTestId('library');
     if (!(await learn.isVisible())) {
-      const unfold = this.page.locator('header > button[aria-expanded="false"]');
+      const unfold = this.page.locator('header > button:first-child[aria-expanded="false"]');
       if (await unfold.isVisible()) await unfold.click();
       await this.page.locator('header nav a[href="#/library"]').click();
     }

@@ -32,7 +32,6 @@ test('the sandbox’s top bar has only the run’s controls beside the navigatio
     'isrscope',
     'New',
     'Share',
-    'Present',
     'Search',
     'More actions',
   ]);

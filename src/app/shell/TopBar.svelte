@@ -51,6 +51,8 @@
       },
     },
   ]);
+  /** How many of those have a button in the bar. The sandbox has buttons of its own. */
+  const inBar = $derived(compact.current ? 0 : inSandbox ? 1 : runActions.length);
 </script>
 
 {#snippet newRun()}
@@ -90,14 +92,14 @@
   {/if}
   {#if page === null && !compact.current}
     {@render newRun()}
-    {#each runActions as { name, Icon, perform }, index (index)}
+    {#each runActions.slice(0, inBar) as { name, Icon, perform }, index (index)}
       <button type="button" class="quiet" onclick={perform}><Icon />{name}</button>
     {/each}
   {/if}
   {#snippet menu()}
     <MoreMenu
       showsRun={page === null}
-      runActions={compact.current ? runActions : []}
+      runActions={runActions.slice(inBar)}
       {ontour}
       first={compact.current && inSandbox ? newRun : undefined}
     />
