@@ -36,6 +36,8 @@ function contentAt(key: string, text: string): unknown {
 async function workIn(browser: Browser) {
   const entries = Object.entries(await browser.stored())
     .filter(([key]) => /^(run\/run-|lesson\/my-|exercise\/|isrscope\.)/.test(key))
+    // A digest is computed from its run at each save, and has the time of that save.
+    .filter(([key]) => !key.endsWith('/digest'))
     .map(([key, text]): [string, unknown] => [key, contentAt(key, String(text))]);
   return Object.fromEntries(entries) as unknown;
 }
@@ -71,4 +73,5 @@ test('the work of all releases fits into one browser', async () => {
   expect(await all.stored()).toEqual(stored);
   const { catalogue } = await all.visit((tab) => tab.ask({ type: 'catalogue' }));
   expect(catalogue.runs).toHaveLength(RELEASES.flatMap(({ expected }) => expected.runs).length);
+  expect(catalogue.runs.filter(({ digest }) => digest === undefined)).toEqual([]);
 });

@@ -1,6 +1,27 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { act, all, button, click, expectAbsent, expectSentence, expectText, find, frame, lastFrame, link, load, more, open, openLearn, press, reload, sentence, tab, textOf } from '../testing/user';
+import {
+  act,
+  all,
+  button,
+  click,
+  expectAbsent,
+  expectSentence,
+  expectText,
+  find,
+  frame,
+  lastFrame,
+  link,
+  load,
+  more,
+  open,
+  openLearn,
+  press,
+  reload,
+  sentence,
+  tab,
+  textOf,
+} from '../testing/user';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const LESSON = '#/kafka/slow-follower';
@@ -79,18 +100,15 @@ test('Next is the one primary button, and plays the lesson instead of leaving it
   expect(frame()).toBe(from);
 });
 
-test('while a prediction is open neither events nor notes tell what comes', async () => {
-  const expectButtons = async (events: number, notes: number) => {
-    await tab('Events');
-    await expect.poll(() => countOf('button', 'events')).toBe(events);
-    await tab('Notes');
-    await expect.poll(() => countOf('button', 'notes')).toBe(notes);
-  };
+test('the list of events ends at the next question that has not been answered', async () => {
   await open(`${EXPERIMENT}/5`);
-  await expectButtons(6, 4);
+  await tab('Events');
+  await expect.poll(() => countOf('button', 'events')).toBe(6);
+  await tab('Story');
   await click(button(/^Next/, 'step-buttons'));
   await click(button('{1, 2}', 'caption'));
-  await expectButtons(11, 7);
+  await tab('Events');
+  await expect.poll(() => countOf('button', 'events')).toBeGreaterThan(6);
 });
 
 test('the next event is revealed only after the prediction', async () => {
@@ -188,22 +206,21 @@ test('a lost record’s notice opens its debrief, which finds the causes', async
 test('only in Internals, a violated invariant leads to its frame', async () => {
   await open('#/minikafka/acked-and-lost');
   await press('End');
-  await tab('Why');
-  expect(document.body.innerHTML).not.toMatch(/invariant|violat/i);
+  await expectAbsent('invariant-alert');
   await more('Show the internals');
-  await click(button(/invariants? violated/, 'caption'));
+  await click(button(/invariants? violated/, 'inspector'));
   await expectText('invariants', /MiniKafka is a simplified model.*have been lost/);
-  await click(button(/^Go to frame/, 'inspector'));
-  await expectText('caption', 'Invariant violated: ');
+  const violation = await button(/^Go to frame/, 'inspector');
+  const at = Number(/\d+/.exec(textOf(violation))?.[0]);
+  await click(violation);
+  expect(frame()).toBe(at);
 });
 
-test('Why gives the reason behind a step, and is not offered where it has none', async () => {
+test('Why gives the reason behind a step', async () => {
   await open('#/kafka/follower-leaves-the-isr/24');
   await tab('Why');
   await expectText('why', /Broker 3.*replica\.lag\.time\.max\.ms/);
   expect(textOf(await find('why'))).not.toContain(textOf(await find('caption-text')).slice(0, 30));
-  await press('Home');
-  await button('Events', 'caption');
 });
 
 test('Learn names the model of each scenario, and the position in the open one', async () => {

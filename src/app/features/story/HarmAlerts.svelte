@@ -5,8 +5,7 @@
 
   /** Says that records have been lost, and at the Internals level that an invariant was violated. Each alert leads to its reason. */
   const { showsLosses, onwhy }: { showsLosses: boolean; onwhy: () => void } = $props();
-  const { session, narrative, detail, debriefing, prompts, predictions, openFolds } =
-    getRunContext();
+  const { session, narrative, detail, debriefing, prompts, predictions } = getRunContext();
 
   const isLossAsked = $derived(
     session.moment !== null && hasAskedLoss(session.moment.frame, session.run?.questions ?? []),
@@ -42,10 +41,7 @@
       type="button"
       class={isOnlyGap ? 'tone-warn' : 'tone-bad'}
       data-testid="invariant-alert"
-      onclick={() => {
-        openFolds.add('invariants');
-        onwhy();
-      }}
+      onclick={onwhy}
     >
       {isOnlyGap ? t().knownGap : t().invariantsViolated(violated)}
     </button>

@@ -11,7 +11,7 @@
 import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { RunInfo } from '#worker/protocol/index';
-import { bottomOf, clamp, grow, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import { clamp, grow, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import {
   CONTROL,
   controlSize,
