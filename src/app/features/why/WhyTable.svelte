@@ -60,7 +60,7 @@
   }
   /* The verdicts beside it must be seen without scrolling. */
   .beside {
-    min-width: 9em;
+    min-width: 7em;
   }
   .holds {
     color: var(--ok);
