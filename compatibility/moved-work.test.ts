@@ -36,6 +36,8 @@ function contentAt(key: string, text: string): unknown {
 async function workIn(browser: Browser) {
   const entries = Object.entries(await browser.stored())
     .filter(([key]) => /^(run\/run-|lesson\/my-|exercise\/|isrscope\.)/.test(key))
+    // A digest is derived from its run at each save, and older releases stored none.
+    .filter(([key]) => !/^run\/[^/]+\/digest$/.test(key))
     .map(([key, text]): [string, unknown] => [key, contentAt(key, String(text))]);
   return Object.fromEntries(entries) as unknown;
 }
@@ -45,6 +47,8 @@ test.each(RELEASES)('all the work of $commit moves to an empty browser', async (
   const empty = newBrowser();
   await empty.open(text);
   expect(await workIn(empty)).toEqual(await workIn(browser));
+  const { catalogue } = await empty.visit((tab) => tab.ask({ type: 'catalogue' }));
+  expect(catalogue.runs.filter(({ digest }) => digest === undefined)).toEqual([]);
   for (const { runId, title, frames, end, ending } of release.expected.runs) {
     const request = { type: 'openRun', runId, frame: null } as const;
     const { family } = (await browser.visit((tab) => tab.ask(request))).run;
