@@ -29,11 +29,11 @@ async function presented(items: readonly PlaylistItem[], lesson: Scenario) {
   }
 }
 
-/** The author's captions that stay for more than one paint. The others describe the cluster at the moments of the paints. */
+/** The author's captions that stay for more than one paint, as the last one does. The others describe the cluster at the moments of the paints. */
 function captionsIn(pictures: readonly { caption: string }[], lesson: Scenario) {
   const lasting = pictures
     .map(({ caption }) => caption)
-    .filter((caption, at) => caption === pictures[at + 1]?.caption);
+    .filter((caption, at) => caption === (pictures[at + 1]?.caption ?? caption));
   const texts = lessonStepsOf(lesson).map(({ step }) => step.text);
   return [...new Set(lasting)].filter((caption) => texts.some((text) => text.startsWith(caption)));
 }

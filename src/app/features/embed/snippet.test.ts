@@ -28,9 +28,9 @@ test('sizes are whole numbers within what a frame may have', () => {
 });
 
 test('more parts are higher, and none is lower than a frame may be', () => {
-  const height = (parts: readonly Part[], asksQuestions = false) =>
-    defaultHeight({ parts, asksQuestions }, { stageHeight: 100, startsAtTryIt: false });
-  expect(height(['stage'])).toBe(240);
+  const height = (parts: readonly Part[], asksQuestions = false, stageHeight = 368) =>
+    defaultHeight({ parts, asksQuestions }, { stageHeight, startsAtTryIt: false });
+  expect(height(['stage'], false, 100)).toBe(240);
   expect(height(['stage', 'timeline'])).toBeGreaterThan(height(['stage']));
   expect(height(['sentence'], true)).toBeGreaterThan(height(['sentence']));
 });
