@@ -36,8 +36,8 @@ function contentAt(key: string, text: string): unknown {
 async function workIn(browser: Browser) {
   const entries = Object.entries(await browser.stored())
     .filter(([key]) => /^(run\/run-|lesson\/my-|exercise\/|isrscope\.)/.test(key))
-    // A digest is computed from its run at each save, and has the time of that save.
-    .filter(([key]) => !key.endsWith('/digest'))
+    // A digest is derived from its run at each save, and older releases stored none.
+    .filter(([key]) => !/^run\/[^/]+\/digest$/.test(key))
     .map(([key, text]): [string, unknown] => [key, contentAt(key, String(text))]);
   return Object.fromEntries(entries) as unknown;
 }
@@ -47,6 +47,8 @@ test.each(RELEASES)('all the work of $commit moves to an empty browser', async (
   const empty = newBrowser();
   await empty.open(text);
   expect(await workIn(empty)).toEqual(await workIn(browser));
+  const { catalogue } = await empty.visit((tab) => tab.ask({ type: 'catalogue' }));
+  expect(catalogue.runs.filter(({ digest }) => digest === undefined)).toEqual([]);
   for (const { runId, title, frames, end, ending } of release.expected.runs) {
     const request = { type: 'openRun', runId, frame: null } as const;
     const { family } = (await browser.visit((tab) => tab.ask(request))).run;
@@ -73,5 +75,4 @@ test('the work of all releases fits into one browser', async () => {
   expect(await all.stored()).toEqual(stored);
   const { catalogue } = await all.visit((tab) => tab.ask({ type: 'catalogue' }));
   expect(catalogue.runs).toHaveLength(RELEASES.flatMap(({ expected }) => expected.runs).length);
-  expect(catalogue.runs.filter(({ digest }) => digest === undefined)).toEqual([]);
 });
