@@ -60,7 +60,7 @@ test('the cluster view and the projector have the same controls', async ({ simul
   await simulator.open('#/sandbox/cluster');
   await button(page, 'Pause broker 4').click();
   await expect(button(page, 'Resume broker 4')).toBeVisible();
-  await button(page, 'Present').click();
+  await simulator.more('Present');
   await expect(page.getByRole('toolbar')).toBeVisible();
   await button(page, 'Crash broker 1').click();
   await expect(button(page, 'Restart broker 1')).toBeVisible();
