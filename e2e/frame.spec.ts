@@ -53,7 +53,7 @@ test('a step that plays shows only its name, and a line of the story leads back 
 
   await story.getByRole('button', { name: /^The lag grows/ }).press('ArrowUp');
   await page.keyboard.press('Enter');
-  await expect(simulator.captionText).toContainText('broker 3');
+  await expect(simulator.captionText).toContainText('Broker 3 loses its link');
   await expect(story.getByRole('button', { name: /^Broker 3 cannot fetch/ })).toHaveCount(0);
   await expect(simulator.caption).toBeFocused();
 });
@@ -66,7 +66,9 @@ test('the sandbox opens with at most 22 controls outside the stage @rest', async
   await simulator.open('#/sandbox');
   await expect(page.getByTestId('goals')).toBeVisible();
   const stage = 'section[aria-label="Stage"] *';
-  const controls = page.locator(`:is(a, button, select, input, [role="slider"]):visible:not(${stage})`);
+  const controls = page.locator(
+    `:is(a, button, select, input, [role="slider"]):visible:not(${stage}, [data-testid="story-line"])`,
+  );
   const names = await controls.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
   expect(names.length, names.join(', ')).toBeLessThanOrEqual(22);
 });

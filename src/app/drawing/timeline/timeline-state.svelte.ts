@@ -15,7 +15,7 @@ export interface Shown {
 }
 
 /** The room to the right of a run that grows, in shares of the timeline's width. */
-const SPARE_ROOM = 0.5;
+const SPARE_ROOM = 0.25;
 
 /** What the timeline shows of a run. Only `playheadX` changes with every paint, and the rest at most with a frame. */
 export class TimelineState {
