@@ -19,7 +19,7 @@ import { SITUATIONS } from './situations';
 const step = v.strictObject({
   /** Identifies the step in URLs and files, so it never changes. It is unique, and is not only digits. */
   label,
-  /** What people read in the list of steps and on the timeline. The built-in ones have at most 28 characters. */
+  /** What people read in the story, and while the step plays. The built-in ones have at most 28 characters. */
   name: optional(text(STEP_NAME_MAX)),
   /** The caption. The built-in ones have a headline of at most 16 words, then at most 30 words of explanation. */
   text: prose,
