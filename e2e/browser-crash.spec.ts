@@ -60,11 +60,14 @@ test('killing the browser as a goal is met keeps the goal, and the sandbox that 
         await button(/^Undo: /).click();
         await button('Crash broker 2').click();
         await page.waitForFunction(() =>
-          document.querySelector('[aria-label="Goal met: Stall the watermark"]'),
+          document.querySelector('[data-testid="goals"]')?.textContent.includes('Goal met: Stall'),
         );
       } else {
         await expect(button('Restart broker 2')).toBeVisible();
-        await expect(button('Goal met: Stall the watermark')).toBeVisible();
+        await button(/^Goal \d of/).click();
+        await expect(
+          page.getByRole('menuitem', { name: 'Goal met: Stall the watermark' }),
+        ).toBeVisible();
       }
     } finally {
       await browser.kill();

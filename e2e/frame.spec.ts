@@ -69,6 +69,8 @@ test('the sandbox opens with at most 22 controls outside the stage @rest', async
   const controls = page.locator(
     `:is(a, button, select, input, [role="slider"]):visible:not(${stage}, [data-testid="story-line"])`,
   );
-  const names = await controls.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
+  const names = await controls.evaluateAll((all) =>
+    all.map((one) => one.ariaLabel ?? one.textContent),
+  );
   expect(names.length, names.join(', ')).toBeLessThanOrEqual(22);
 });

@@ -28,13 +28,7 @@ test('the sandbox’s top bar has only the run’s controls beside the navigatio
   const navigation = 'nav, [aria-label="Sections of the site"]';
   const others = [...bar.querySelectorAll('a, button')].filter((each) => !each.closest(navigation));
   const names = others.map((each) => each.getAttribute('aria-label') ?? textOf(each));
-  expect(names).toEqual([
-    'isrscope',
-    'New',
-    'Share',
-    'Search',
-    'More actions',
-  ]);
+  expect(names).toEqual(['isrscope', 'New', 'Share', 'Search', 'More actions']);
   expect(within(bar).queryByRole('button', { name: 'Export…' })).toBeNull();
   expect(await menuText()).toContain('Export…');
 });

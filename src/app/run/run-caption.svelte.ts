@@ -106,6 +106,12 @@ export class RunCaption {
   readonly isAhead: boolean = $derived(
     (this.step?.eventAt ?? this.step?.frame ?? 0) > (this.pictured?.index ?? 0),
   );
+  /** While the playhead rests or is dragged within a step, the sentence of that step's last event in the picture; otherwise null. */
+  readonly eventSentence: string | null = $derived.by(() => {
+    if (!this.isAhead || this.player().playing) return null;
+    const isStepsOwn = this.session.run?.steps.every(({ frame }) => frame !== this.frame);
+    return isStepsOwn === true ? (this.pictured?.sentence ?? null) : null;
+  });
 
   constructor(
     private readonly session: Session,

@@ -118,7 +118,7 @@
       />
     </div>
     {#if !isStory && session.moment !== null}
-      {const { moment } = $derived(session)}
+      {const moment = $derived(session.moment)}
       <div class="flow">
         <ChunkOutlet chunk={inspectorPanel}>
           {#snippet children({ default: InspectorPanel })}

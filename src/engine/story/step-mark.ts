@@ -20,12 +20,24 @@ export function markOfStep({ rows }: TrackHandle, { main }: StoryStep): Mark {
   return MARKS[main.kind] ?? rows.marks[main.frame] ?? 'routine';
 }
 
-/** The mark of the frames after `after`, up to and including `to`: that of their gravest step, or else of their most important event. */
+/**
+ * The mark of the frames after `after`, up to and including `to`: that of their gravest step, or else of their most important
+ * event. An author also slows a link down to make its messages visible, so a step that only does that does not count.
+ */
 export function markOfFrames(track: TrackHandle, after: FrameIndex, to: FrameIndex): Mark {
-  const [gravest] = stepsIn(track.story, after, to)
-    .filter(({ main }) => main.frame > after)
+  const steps = stepsIn(track.story, after, to).filter(({ main }) => main.frame > after);
+  const isDelay = ({ main }: StoryStep): boolean =>
+    track.rows.marks[main.frame] === 'link' &&
+    [main.before, main.after].every(({ view }) =>
+      view.links.every(({ state }) => state === 'open'),
+    );
+  const [gravest] = steps
+    .filter((step) => !isDelay(step))
     .toSorted((one, other) => byGravity(one.main, other.main));
   if (gravest !== undefined) return markOfStep(track, gravest);
-  const frame = mostImportant(track.rows.importances, { from: after + 1, to: to + 1 });
-  return track.rows.marks[frame ?? to] ?? 'routine';
+  const from = (steps.at(-1)?.main.frame ?? after) + 1;
+  const frame = mostImportant(track.rows.importances, { from, to: to + 1 });
+  const mark = track.rows.marks[frame ?? to] ?? 'routine';
+  // Every write with acks=all waits for a moment. A longer wait is a step.
+  return mark === 'waiting' ? 'append' : mark;
 }

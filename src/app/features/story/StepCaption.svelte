@@ -19,7 +19,7 @@
   data-testid="caption-text"
   lang={caption.step === null ? undefined : foreign(run.language)}
 >
-  <Told text={caption.text} />
+  <Told text={caption.text} reason={caption.eventSentence} />
 </div>
 {#if code !== undefined}<StepCode {...code} />{/if}
 <NamedMetrics />

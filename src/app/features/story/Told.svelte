@@ -2,11 +2,14 @@
   import { captionText, withUnitsJoined } from '../../drawing/layout';
 
   /** A text of the story: its first sentence as the headline, under an optional lead, and then the rest. */
-  const {
-    text,
-    lead,
-    tone = 'accent',
-  }: { text: string; lead?: string; tone?: 'accent' | 'ok' } = $props();
+  interface Props {
+    readonly text: string;
+    /** Stands under a text that is only a headline. */
+    readonly reason?: string | null;
+    readonly lead?: string;
+    readonly tone?: 'accent' | 'ok';
+  }
+  const { text, reason = null, lead, tone = 'accent' }: Props = $props();
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
   const { headline, explanation } = $derived(captionText(withUnitsJoined(text)));
@@ -18,7 +21,7 @@
     {headline}
   </h2>
 {/if}
-<p>{explanation}</p>
+<p>{reason ?? explanation}</p>
 
 <style>
   .long {
