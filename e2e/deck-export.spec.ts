@@ -114,7 +114,7 @@ test('a talk becomes slides with titles, notes, and a clip that starts by itself
   expect(Object.keys(parts)).toEqual(expect.arrayContaining(listed));
 });
 
-test('the dialog says what an HTML file leaves out @rest', async ({ simulator, page }) => {
+test('the dialog says what an HTML file leaves out @rest', async ({ simulator }) => {
   const dialog = await openDialog(simulator, 'HTML file');
   await expect(dialog).toContainText('The link on “Try it” is left out');
   await simulator.open('#/playlists/talk-30');

@@ -16,7 +16,6 @@ import { WindowLink, windowChannel } from './window-link.svelte';
 import { savePresentationId, newId, ownPresentationId } from './presentation-id';
 import { newPresentation, savePresentation, type SavedPresentation } from './saved-presentation';
 import type { PlaylistSlide } from '#lessons/playlist';
-import { TRY_LABEL } from '#input/try-position';
 import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
 import t from '#texts/present';
 import whatIfDialog from '#texts/what-if-dialog';

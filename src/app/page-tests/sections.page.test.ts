@@ -9,9 +9,7 @@ import {
   fill,
   find,
   link,
-  more,
   open,
-  tab,
   textOf,
 } from '../testing/user';
 
