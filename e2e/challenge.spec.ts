@@ -1,6 +1,6 @@
 import { expect, test } from './simulator-page';
 
-test('a checklist, a verdict and its solution fit the caption together', async ({
+test('a checklist, a verdict and its solution fit the story together', async ({
   page,
   simulator,
 }) => {
@@ -16,7 +16,7 @@ test('a checklist, a verdict and its solution fit the caption together', async (
   await page.getByRole('menuitem', { name: 'Crash broker 2' }).click();
   await choose('Run the clock');
   await expect(page.getByTestId('verdict')).toContainText('missed the goal');
-  await choose('Show a hint');
+  await simulator.caption.getByRole('button', { name: 'Show a hint' }).click();
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('hint')).toContainText('Try again, and this time');
   await expect(page.getByTestId('conclusion')).toBeInViewport({ ratio: 1 });

@@ -52,7 +52,7 @@ test('no English is left in the main layout or its dialogs', async ({ simulator,
     await expect(page.getByRole('dialog')).toBeHidden();
   });
 
-  await test.step('the first five scenarios, with their notes', async () => {
+  await test.step('the first five scenarios, with their story', async () => {
     const ids = [
       'shrink-recover-fence',
       'isr-membership-conditions',
@@ -62,7 +62,7 @@ test('no English is left in the main layout or its dialogs', async ({ simulator,
     ];
     for (const id of ids) {
       await open(simulator, `#/minikafka/${id}/0`);
-      await simulator.tab('备注');
+      await simulator.tab('经过');
       await simulator.press('End');
       expect(await untranslatedTexts(page), id).toEqual([]);
       await expect(page.getByTestId('title')).toContainText(/\p{Script=Han}/u);
@@ -73,10 +73,13 @@ test('no English is left in the main layout or its dialogs', async ({ simulator,
     await open(simulator, '#/kafka/slow-follower/38');
     const stage = { within: '[data-testid="stage"]' };
     expect(await untranslatedTexts(page, stage), 'stage').toEqual([]);
-    for (const tab of ['接下来', '配置', '客户端']) {
+    for (const tab of ['接下来', '客户端']) {
       await simulator.tab(tab);
       expect(await untranslatedTexts(page, { within: '[role="tabpanel"]' }), tab).toEqual([]);
     }
+    await simulator.more('配置…');
+    expect(await untranslatedTexts(page, { within: 'dialog' }), 'configuration').toEqual([]);
+    await page.keyboard.press('Escape');
     await page.keyboard.press('/');
     await expect(page.getByRole('dialog')).toBeVisible();
     expect(await untranslatedTexts(page, { within: 'dialog' }), 'commands').toEqual([]);
@@ -88,7 +91,7 @@ test('no English is left in the main layout or its dialogs', async ({ simulator,
     await open(simulator, '#/minikafka/shrink-recover-fence/5');
     const words = (): Promise<readonly string[]> => untranslatedTexts(page);
     expect(await words(), 'first').toEqual([]);
-    for (const tab of ['原因', '接下来', '事件', '指标', '客户端', '配置', '不变式', '备注']) {
+    for (const tab of ['原因', '接下来', '事件', '指标', '客户端', '配置', '不变式', '经过']) {
       if (tab === '不变式') await page.getByRole('button', { name: '内部细节' }).click();
       await simulator.tab(tab);
       expect(await words(), tab).toEqual([]);

@@ -112,7 +112,7 @@ test('Sandbox continues the last run, and My runs and New are there', async ({
   await expect(button(page, 'refresh_isr()')).toBeVisible();
   await button(page, 'New').click();
   await page.getByRole('menuitem', { name: 'My runs…' }).click();
-  await button(page, /^Sandbox, Apache Kafka \d+ commands?$/).click();
+  await button(page, /^Sandbox, Apache Kafka /).click();
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
 });
 

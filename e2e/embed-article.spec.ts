@@ -123,10 +123,11 @@ test('Next and the host reach the Try it, and return from it', async ({ page, ba
   await page.goto(article.origin);
   const iframe = page.locator('iframe');
   const host = new HostPage(page);
-  const height = await fittedHeight(iframe);
   const counter = host.frame.getByTestId('step-counter');
   const slider = host.frame.getByTestId('try-it').getByRole('slider');
   await host.frame.getByRole('button', { name: 'Next' }).press('End');
+  await expect(host.frame.getByTestId('named-metrics')).toBeVisible();
+  const height = await fittedHeight(iframe);
   await host.frame.getByRole('button', { name: 'Try it' }).press('Enter');
   await expect(slider).toBeVisible();
   expect(await fittedHeight(iframe)).toBeGreaterThan(height);

@@ -105,6 +105,13 @@ test('every step of a recovery can be hit, and a long run stays within reach @re
   await expect.poll(() => simulator.frame()).toBeGreaterThan(0.9 * last);
   await expect(page.locator('[data-testid="chapter"][aria-current]')).toBeVisible();
   expect(await violationsInBothThemes(page, { within: '[data-timeline]' })).toEqual([]);
+
+  const track = await boxOf(simulator.timeline);
+  await page.mouse.move(track.x + 100, track.y + 24);
+  await page.mouse.down();
+  await page.mouse.move(track.x - 20, track.y + 24, { steps: 3 });
+  await expect.poll(() => simulator.frame(), 'a drag beyond the edge').toBeLessThan(0.75 * last);
+  await page.mouse.up();
 });
 
 test('a phone has a thin timeline, whose menu leads to the faults @rest', async ({

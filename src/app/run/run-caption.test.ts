@@ -222,3 +222,34 @@ test.each([false, true])(
     expect(session.restsAt).toBe(session.lastFrame);
   },
 );
+
+test('a fenced request has the mark of a rejection, and Why names its error', async () => {
+  const { session, caption } = await open('leader-and-followers');
+  const wait = (ms: number) => ({ type: 'advanceClock', ms });
+  const commands = [
+    wait(5_000),
+    { type: 'pause', node: 1 },
+    wait(20_000),
+    { type: 'resume', node: 1 },
+    wait(5_000),
+  ];
+  const text = JSON.stringify({ config: newSandbox().config, commands });
+  await session.open({ type: 'importRun', text });
+  const fenced = session.run?.steps.filter(({ automatic }) => automatic?.kind === 'fenced') ?? [];
+  expect(fenced.map(({ text: told }) => told).join()).toContain('a client’s request');
+  for (const { mark, frame } of fenced) {
+    await session.seek(frame);
+    expect([mark, caption.answer?.error]).toEqual(['rejected', 'FENCED_LEADER_EPOCH']);
+  }
+});
+
+test('within a step, a resting playhead has the step’s name and its last event', async () => {
+  const { session, player, caption, run } = await open('follower-leaves-the-isr');
+  const step = run.steps[1];
+  player.seek((step?.frame ?? 0) - 1.5);
+  await pass(PAINT_MS);
+  player.pause();
+  expect(session.restsAt).toBeNull();
+  expect(caption.text).toBe(step?.name);
+  expect(caption.eventSentence).toMatch(/\w+\.$/);
+});

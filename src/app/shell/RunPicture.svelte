@@ -44,7 +44,7 @@
       />
     {/if}
   </div>
-  <!-- A compact window has these in the top bar's menu. -->
+  <!-- A compact window has these in the top bar's menu, and so has the cluster view, which leaves no corner free. -->
   {#if !compact.current && diagram.current === 'space-time'}
     <div class="switch">
       <SegmentedSwitch
@@ -56,7 +56,7 @@
         bind:value={diagram.current}
       />
     </div>
-  {:else if !compact.current}
+  {:else if !compact.current && moment?.frame.cluster === undefined}
     <div class="corner"><LegendButton /></div>
   {/if}
 </div>

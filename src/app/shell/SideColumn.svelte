@@ -14,7 +14,7 @@
   import Story from '../features/story/Story.svelte';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
-  import { compact } from '../ui/compact';
+  import { compact, upright } from '../ui/compact';
   import { keepFocus } from '../ui/keep-focus';
   import { inspectorPanel, investigate } from './chunks';
   import type { Inspector } from './inspector.svelte';
@@ -144,7 +144,9 @@
         {prompts.question?.ask ?? captionText(caption.text).headline}
       </p>
     {/if}
-    <div class="request" hidden={!isStory || isDebriefing}>{@render request?.()}</div>
+    <div class="request" hidden={!isStory || isDebriefing || (compact.current && !isFolded)}>
+      {@render request?.()}
+    </div>
     <StepButtons {back} {next}>
       {#if sharesPlace}
         {const label = $derived(isFolded ? t().openInspector : t().closeInspector)}
@@ -164,7 +166,7 @@
         </button>
       {/if}
       <!-- The sheet covers the timeline. -->
-      {#if compact.current && !isFolded}<PlayButton {player} />{/if}
+      {#if upright.current && !isFolded}<PlayButton {player} />{/if}
     </StepButtons>
   </div>
 </section>

@@ -4,15 +4,23 @@ import type { Mark } from '../mark';
 import type { TrackHandle } from '../track-handle';
 import { byGravity, stepsIn, type StepKind, type StoryStep } from './step';
 
-/** The kinds of step that their deciding event's own mark would not show, such as a stall, which an append decides. */
+/** A step of any other kind, such as a fault, has the mark of its deciding event. */
 const MARKS: Partial<Record<StepKind, Mark>> = {
   loss: 'lost',
   duplicate: 'unknown',
   twoLeaders: 'learned',
+  election: 'elected',
+  leaderless: 'leaderless',
+  truncation: 'truncated',
+  shrink: 'isrShrank',
+  expand: 'isrGrew',
+  fenced: 'rejected',
+  rejection: 'rejected',
   repair: 'started',
   stall: 'waiting',
   wait: 'waiting',
   advance: 'highWatermark',
+  proposal: 'proposed',
   commit: 'acknowledged',
 };
 

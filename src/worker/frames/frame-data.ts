@@ -1,3 +1,4 @@
+import { firstSentence } from '#i18n/words';
 import type { SimulationEvent } from '#core/event';
 import { stuckMsAt } from '#core/harms';
 import { readableEnd } from '#core/history';
@@ -21,7 +22,7 @@ import { withFlights } from '#engine/playback/transition';
 import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '#engine/window';
-import type { FrameData, FrameSentence, LiveTopic, Subject } from '../protocol';
+import type { Answer, FrameData, FrameSentence, LiveTopic, Subject } from '../protocol';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
 import { frameOnHighlight, subjectOf } from './subject/subject';
@@ -68,7 +69,7 @@ export function frameData(
     sentence: caption.text,
     frame: captioned,
     ...(caption.step && { isStep: true as const }),
-    answer: explained === undefined ? null : frameAnswer(track, explained),
+    answer: explained === undefined ? null : withRejection(frameAnswer(track, explained), caption),
   };
   // A frame in which only time passes has no event worth describing, so it shows the summary.
   const isOnlyTime = track.rows.marks[main.index] === 'clock';
@@ -205,4 +206,14 @@ function lightEvent(event: SimulationEvent): SimulationEvent {
     default:
       return event;
   }
+}
+
+/** A rejection of a client's fetch has no event of its own, so the answer for the event that follows from it is led by the step. */
+function withRejection(answer: Answer, { step, text }: Caption): Answer {
+  const error = step?.main.rejection?.error;
+  if (step?.main.kind !== 'fenced' || error === undefined || (answer.error ?? null) !== null)
+    return answer;
+  const sentence = firstSentence(text);
+  const notes = [text.slice(sentence.length).trim(), answer.sentence, ...answer.notes];
+  return { ...answer, sentence, error, notes: notes.filter((note) => note !== '') };
 }

@@ -50,13 +50,33 @@
     return { x: mouseX, index, name };
   });
 
+  /** -1 or 1 while a drag is beyond the left or the right edge, where the view moves on. Otherwise 0. */
+  let beyond = $state(0);
+  const PAN_PX = 8;
+  $effect(() => {
+    if (beyond === 0) return undefined;
+    let paint = requestAnimationFrame(function pan() {
+      if (!timeline.pan(beyond * PAN_PX)) return;
+      player.seek(timeline.reachable(view.positionAt(beyond * Infinity)));
+      paint = requestAnimationFrame(pan);
+    });
+    return () => {
+      cancelAnimationFrame(paint);
+    };
+  });
+
   const scrubbing = scrub({
-    positionUnder: (x, y) =>
-      timeline.reachable(y === -Infinity ? view.positionAt(x) : pressedPosition(view, x)),
+    positionUnder: (x, y) => {
+      beyond = x < 0 ? -1 : x > width ? 1 : 0;
+      return timeline.reachable(y === -Infinity ? view.positionAt(x) : pressedPosition(view, x));
+    },
     onseek: (position) => {
       player.seek(position);
     },
-    ondrag: timeline.press,
+    ondrag: (drags) => {
+      beyond = 0;
+      timeline.press(drags);
+    },
     onhover: (point) => (mouseX = point?.x ?? null),
   });
 </script>

@@ -3,6 +3,7 @@ import type { Overview, RunInfo, StepInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 import { shownSteps } from '../../run/shown-steps';
+import { clamp } from '../../ui/layout/geometry';
 import { AXIS_SIZES, axisOf, type Axis, type FrameRange } from './axis';
 import { lastTold } from './secrets';
 import { offsetShowing, viewOf, type View } from './view';
@@ -25,6 +26,8 @@ export class TimelineState {
   held = $state.raw<(Shown & { readonly position: number; readonly index: number }) | null>(null);
   private isPressed = $state(false);
   private lastOffset = 0;
+  /** Counts the calls of `pan`, each of which moves the view. */
+  private pans = $state(0);
 
   readonly shown: Shown = $derived.by(() => this.held ?? this.given());
   private readonly index: number = $derived.by(
@@ -53,6 +56,7 @@ export class TimelineState {
   /** The px of the axis at the left edge. It follows the playhead, but holds still under a pressed pointer. */
   readonly offset: number = $derived.by(() => {
     const { axis, width, length, index, lastOffset: offset } = this;
+    this.pans;
     if (!this.isPressed)
       this.lastOffset = offsetShowing(axis.xOf(index), { offset, width, length });
     return this.lastOffset;
@@ -110,5 +114,13 @@ export class TimelineState {
     const { run, overview, range, thin } = this.given();
     const { position, index } = this.context.session;
     this.held = holds ? { run, overview, range, thin, position, index } : null;
+  }
+
+  /** Moves the view under a pressed pointer by some px. Returns false at the end of the axis. */
+  pan(px: number): boolean {
+    const { offset, length, width } = this;
+    this.lastOffset = clamp(offset + px, { min: 0, max: Math.max(0, length - width) });
+    this.pans += 1;
+    return this.lastOffset !== offset;
   }
 }

@@ -16,8 +16,9 @@
     readonly isStored: boolean;
     readonly hasMoves: boolean;
     readonly onhint: () => void;
+    readonly onverdict: (needsTime: boolean) => void;
   }
-  const { ending, isSolved, isStored, hasMoves, onhint }: Props = $props();
+  const { ending, isSolved, isStored, hasMoves, onhint, onverdict }: Props = $props();
   const { session } = getRunContext();
   const { conclusion } = $derived(ending);
   const parts = $derived(conclusion?.parts ?? []);
@@ -46,6 +47,7 @@
         }
         {hasMoves}
         {onhint}
+        {onverdict}
       />
     {/if}
   </div>

@@ -8,12 +8,15 @@
   import ChallengeHint from './ChallengeHint.svelte';
 
   /** What an unsolved challenge says about the attempt so far. `hint` is the lesson's whole solution. */
-  const {
-    nudge,
-    hint,
-    hasMoves,
-    onhint,
-  }: { nudge: string; hint: string; hasMoves: boolean; onhint: () => void } = $props();
+  interface Props {
+    readonly nudge: string;
+    readonly hint: string;
+    readonly hasMoves: boolean;
+    readonly onhint: () => void;
+    /** Says whether the goal needs nothing but more time. */
+    readonly onverdict: (needsTime: boolean) => void;
+  }
+  const { nudge, hint, hasMoves, onhint, onverdict }: Props = $props();
   const { session, player, commands } = getRunContext();
   let known = $state.raw<{ run: RunInfo; verdict: Verdict | null } | null>(null);
 
@@ -32,6 +35,9 @@
     if (verdict !== null) node.scrollIntoView({ block: 'nearest' });
   }
 
+  $effect(() => {
+    onverdict(verdict?.needs === 'time');
+  });
   $effect(() => {
     const run = attempt;
     if (run === null) return;
@@ -56,7 +62,7 @@
     {:else if verdict?.move === 'right'}
       <!-- What is missing now would name the next move. -->
       <b class="right">{t().rightLead}</b>
-      {t().nearer}
+      {verdict.needs === 'time' ? t().needsTime : t().nearer}
     {:else if verdict?.move === 'neutral'}
       {t().stillOpen(verdict.reason)}
     {:else if verdict !== null}

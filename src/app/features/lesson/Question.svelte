@@ -71,4 +71,16 @@
       font-size: var(--text-l);
     }
   }
+  @media (width < 700px) and (height < 720px), (height < 560px) {
+    h2 {
+      --headline: var(--text-s);
+      margin-bottom: var(--space-1);
+    }
+    .kicker {
+      display: inline;
+    }
+    .choices button {
+      font-size: var(--text-xs);
+    }
+  }
 </style>

@@ -94,15 +94,16 @@
     {#if error !== null}
       <p><code class="error">{error}</code></p>
     {/if}
+    <!-- The notes go on from the sentence, as in “Until then”. -->
+    {#each answer.notes as note, index (index)}
+      <p class="muted"><Terms text={note} onterm={open} /></p>
+    {/each}
     {#if answer.whyNot !== undefined}
       <p class="callout" data-testid="why-not">
         <b>{t().whyNotLead}</b>
         <Terms text={answer.whyNot} onterm={open} />
       </p>
     {/if}
-    {#each answer.notes as note, index (index)}
-      <p class="muted"><Terms text={note} onterm={open} /></p>
-    {/each}
     {#if entry !== null}
       {#key entry.id}<TermEntry term={entry} onclose={close} />{/key}
     {/if}

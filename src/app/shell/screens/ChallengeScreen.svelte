@@ -23,6 +23,8 @@
     return last?.frame === session.lastFrame && !['advanceClock', 'runUntil'].includes(last.label);
   });
 
+  let needsTime = $state(false);
+
   const back: StoryButton = $derived(
     isAttempt
       ? { label: t().tryAgainButton, perform: ending.startChallenge }
@@ -30,7 +32,11 @@
   );
   const next: StoryButton = $derived(
     isAttempt && run.capabilities.network && !isSolved
-      ? { label: t().runClockButton, isPrimary: hasMoves, perform: commands.runUntilSettled }
+      ? {
+          label: t().runClockButton,
+          isPrimary: hasMoves || needsTime,
+          perform: commands.runUntilSettled,
+        }
       : { label: ending.leaveLabel, isPrimary: isSolved, perform: ending.leave },
   );
 
@@ -41,7 +47,14 @@
 </script>
 
 {#snippet body()}
-  <Challenge {ending} {isSolved} {isStored} {hasMoves} onhint={() => exercise.onhint?.()} />
+  <Challenge
+    {ending}
+    {isSolved}
+    {isStored}
+    {hasMoves}
+    onverdict={(needs: boolean) => (needsTime = needs)}
+    onhint={() => exercise.onhint?.()}
+  />
 {/snippet}
 
 <SideColumn

@@ -92,7 +92,9 @@
         onclick={() => void open(score)}
       >
         <span>{score.label}</span>
-        <b>{valueOf(score)} <u>{t().why}</u></b>
+        <b>
+          {valueOf(score)} {#if score.amount > 0}<u>{t().why}</u>{/if}
+        </b>
       </button>
     {:else}
       <span class="score" title={score.meaning}>
