@@ -16,7 +16,7 @@ test('the language is chosen by the menu, a reference page or the URL', async ({
     await expect(page).toHaveURL(/#\/minikafka\/shrink-recover-fence\/5$/);
 
     await page.reload();
-    await expect(page.getByRole('tab', { name: '事件' })).toBeVisible();
+    await expect(page.getByRole('tab', { name: '原因' })).toBeVisible();
     expect(await simulator.frame()).toBe(5);
     await simulator.more('English');
     await expect(page.getByRole('tab', { name: 'Metrics' })).toBeVisible();

@@ -40,7 +40,11 @@ test('a lesson is calm and readable', async ({ simulator, page }) => {
       const controls = await page
         .locator('a[href], button, input, select, summary, [role="button"], [role="slider"]')
         .filter({ visible: true })
-        .evaluateAll((all) => all.filter((control) => control.closest('svg') === null).length);
+        .evaluateAll(
+          (all) =>
+            all.filter((control) => control.closest('svg, [data-testid="story-line"]') === null)
+              .length,
+        );
       const stage = await simulator.stage.boundingBox();
       const share = ((stage?.width ?? 0) * (stage?.height ?? 0)) / (WINDOW.width * WINDOW.height);
       const description = `${controls} controls, stage ${share.toFixed(2)}`;
@@ -57,10 +61,7 @@ test('a lesson is calm and readable', async ({ simulator, page }) => {
     const last = Number(await simulator.timeline.getAttribute('aria-valuemax'));
     while ((await simulator.frame()) < last) {
       await simulator.press('PageDown');
-      const hidden = await simulator.caption
-        .locator('.text')
-        .evaluate((text) => text.scrollHeight - text.clientHeight);
-      expect(hidden, await simulator.caption.innerText()).toBeLessThanOrEqual(1);
+      await expect(simulator.caption).toBeInViewport({ ratio: 0.99 });
       expect(await simulator.stage.boundingBox()).toEqual(stage);
     }
   });

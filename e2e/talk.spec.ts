@@ -45,7 +45,7 @@ test('with one screen, a what-if ends on its causes, and no way out leaves it on
 test('a what-if changes a setting, alone or with a fault', async ({ simulator, page }) => {
   await present(simulator, '#/kafka/deposed-leader-is-fenced/0');
   await page.keyboard.press('w');
-  await page.getByRole('button', { name: 'Change', exact: true }).click();
+  await page.getByRole('button', { name: 'Settings' }).click();
   await page.getByRole('button', { name: 'What if we had used acks=1?' }).click();
   await expect(audienceCaption(page)).toContainText('What if we had used acks=1?');
   await page.keyboard.press('End');

@@ -6,7 +6,6 @@
   import type { ActiveExercise } from '../run/active-exercise.svelte';
   import { getRunContext } from '../run/context';
   import { compact } from '../ui/compact';
-  import LegendButton from '../ui/LegendButton.svelte';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
   import MainDiagram from './MainDiagram.svelte';
@@ -44,7 +43,7 @@
       />
     {/if}
   </div>
-  <!-- A compact window has these in the top bar's menu, and so has the cluster view, which leaves no corner free. -->
+  <!-- A compact window has this in the top bar's menu. -->
   {#if !compact.current && diagram.current === 'space-time'}
     <div class="switch">
       <SegmentedSwitch
@@ -56,8 +55,6 @@
         bind:value={diagram.current}
       />
     </div>
-  {:else if !compact.current && moment?.frame.cluster === undefined}
-    <div class="corner"><LegendButton /></div>
   {/if}
 </div>
 
@@ -77,11 +74,6 @@
   p {
     padding: var(--space-6);
     color: var(--ink2);
-  }
-  .corner {
-    position: absolute;
-    right: 16px;
-    bottom: 12px;
   }
   .switch {
     position: absolute;

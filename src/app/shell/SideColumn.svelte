@@ -194,7 +194,9 @@
         no-repeat;
     outline-offset: -2px;
   }
+  /* A table that scrolls by itself takes its height from this. */
   .flow {
+    height: 100%;
     padding-top: var(--space-2);
   }
   .foot {

@@ -1,9 +1,11 @@
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import Info from '@lucide/svelte/icons/info';
   import Monitor from '@lucide/svelte/icons/monitor';
   import Share from '@lucide/svelte/icons/share';
   import Undo2 from '@lucide/svelte/icons/undo-2';
   import type { PresentationMode } from '#present/mode.svelte.ts';
+  import common from '#texts/common';
   import t from '#texts/shell';
   import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
@@ -88,6 +90,19 @@
     >
       <Undo2 />
       {#if !compact.current}{t().undo}{/if}
+    </button>
+  {/if}
+  <!-- The sandbox has enough buttons, so its legend is only in the menu. -->
+  {#if run !== null && !inSandbox}
+    <button
+      type="button"
+      class="quiet"
+      aria-label={common().legend}
+      aria-haspopup="dialog"
+      onclick={ui.dialogs.open.bind(null, { kind: 'marks' })}
+    >
+      <Info />
+      {#if !compact.current}{common().legend}{/if}
     </button>
   {/if}
   {#if page === null && !compact.current}

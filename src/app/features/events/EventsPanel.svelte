@@ -43,7 +43,7 @@
 </script>
 
 <div class="flow" data-testid="events">
-  <p class="fine"><a href="#/transcript">{t().transcriptLink}</a></p>
+  <p class="fine"><a class="option" href="#/transcript">{t().transcriptLink}</a></p>
   {#if sentences.length === 0}
     <p class="fine">{t().loading}</p>
   {:else}

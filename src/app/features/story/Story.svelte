@@ -106,7 +106,7 @@
 
   /**
    * Scrolls each new entry into view, from its top if it is too long. An entry that grows is kept in view, unless the user
-   * has scrolled away from it.
+   * has scrolled away from it, or is using one of its controls.
    */
   function reveal(item: HTMLElement): () => void {
     // Each of these brings another entry.
@@ -117,8 +117,9 @@
       if (box === null || item.offsetParent === null) return;
       const [shown, { top, bottom }] = [box.getBoundingClientRect(), item.getBoundingClientRect()];
       const below = Math.max(0, bottom + LINE_HEIGHT - shown.bottom);
+      const isInUse = item.querySelector(':is(input, button):focus') !== null;
       if (isFolded && isNew) box.scrollTop = 0;
-      else if (!isFolded && (isNew || (top >= shown.top && top < shown.bottom)))
+      else if (!isFolded && (isNew || (top >= shown.top && top < shown.bottom && !isInUse)))
         box.scrollTop += Math.min(below, top - shown.top);
       isNew = false;
     });
