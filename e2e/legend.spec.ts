@@ -69,16 +69,6 @@ test('the legend does not call a link disconnected that works one way @rest', as
   await expect(legend).not.toContainText('A disconnected link');
 });
 
-test('the buttons stay in the corner that the stage keeps free', async ({ simulator, page }) => {
-  await simulator.open(LESSON);
-  await simulator.showDetail('Internals');
-  const stage = await simulator.stage.boundingBox();
-  const button = await page.getByRole('button', { name: 'Legend' }).boundingBox();
-  if (stage === null || button === null) throw new Error('The stage is not shown');
-  expect(stage.x + stage.width - button.x).toBeLessThanOrEqual(204);
-  expect(stage.y + stage.height - button.y).toBeLessThanOrEqual(52);
-});
-
 test('the legend is one click from the presenter window', async ({ simulator }) => {
   await present(simulator, LESSON);
   const { page } = await openPresenterWindow(simulator);

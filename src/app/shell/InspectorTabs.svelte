@@ -26,8 +26,10 @@
       aria-controls="side-panel"
       aria-keyshortcuts={tab === 'why' ? 'w' : undefined}
       tabindex={tab === inspector.tab ? 0 : -1}
-      onclick={() => {
-        inspector.show(tab);
+      onclick={({ detail: clicks }) => {
+        // After a click, the arrow keys go on moving the playhead.
+        if (clicks > 0) inspector.enter(tab);
+        else inspector.show(tab);
       }}
     >
       {t()[`${tab}Tab`]}

@@ -102,7 +102,7 @@
     grid-template:
       'picture side' minmax(0, 1fr)
       'timeline side' auto
-      / minmax(0, 1fr) clamp(340px, 26vw, 440px);
+      / minmax(0, 1fr) clamp(340px, 29vw, 372px + 2vw);
   }
   .picture {
     grid-area: picture;
@@ -154,7 +154,7 @@
     main {
       --side-padding: var(--space-4);
       --side-gap: var(--space-2);
-      --entry-height: clamp(224px, 36dvh, 310px);
+      --entry-height: clamp(224px, 36dvh, 268px);
       grid-template: 'picture' minmax(260px, 1fr) 'timeline' auto 'side' var(--entry-height) / 100%;
       overflow-y: auto;
     }

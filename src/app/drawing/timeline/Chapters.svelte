@@ -20,7 +20,7 @@
   }
   const { pieces, current, shownTo, told, thin }: Props = $props();
 
-  const FONT = { size: 12.5, bold: true, snug: true };
+  const FONT = { size: 13, bold: true, snug: true };
   /** The px of a chapter that its name cannot use, with and without an icon. */
   const PADDING = { icon: 30, plain: 10 };
 
@@ -84,7 +84,7 @@
     position: absolute;
     inset: 6px 0 auto;
     height: 36px;
-    font-size: 12.5px;
+    font-size: var(--text-xs);
     white-space: nowrap;
     contain: strict;
   }
@@ -114,7 +114,8 @@
   .gap {
     justify-content: center;
     color: var(--ink2);
-    font: 12px var(--mono);
+    font: var(--text-xs) var(--mono);
+    letter-spacing: -0.05em;
     letter-spacing: -0.04em;
   }
   .thin {

@@ -111,16 +111,16 @@
     padding: var(--space-3);
   }
   .thin {
-    width: 80px;
+    width: 86px;
     height: 44px;
   }
   .thin p {
     grid-template-rows: 19px 15px;
     padding: 5px 0 0 var(--space-1);
-    font-size: 12px;
+    font-size: var(--text-xs);
   }
   .thin .time {
-    font-size: 12px;
+    font-size: var(--text-xs);
     line-height: 19px;
   }
   .thin button {

@@ -196,7 +196,7 @@
     position: absolute;
     font-weight: 600;
     overflow: clip;
-    font-size: 12.5px;
+    font-size: var(--text-xs);
     line-height: 24px;
     text-overflow: ellipsis;
     white-space: nowrap;

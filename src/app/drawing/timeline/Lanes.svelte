@@ -17,7 +17,7 @@
   }
   const { lanes, xOf, width, shownTo, withheld }: Props = $props();
 
-  const FONT = { size: 11.5, bold: true, snug: true };
+  const FONT = { size: 13, bold: true, snug: true };
   const PADDING = 14;
 
   function barsOf({ periods }: Lane) {
@@ -60,7 +60,7 @@
     position: relative;
     height: 15px;
     margin-bottom: 2px;
-    font-size: 11.5px;
+    font-size: var(--text-xs);
     line-height: 15px;
     white-space: nowrap;
   }

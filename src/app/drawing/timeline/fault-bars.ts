@@ -34,7 +34,7 @@ export interface PlacedBar {
   readonly labelRoom: number;
 }
 
-const LABEL_FONT = { size: 12.5, bold: true, snug: true };
+const LABEL_FONT = { size: 13, bold: true, snug: true };
 /** The least width of a pointer's target, in px. */
 const TARGET = 24;
 const BAR_WIDTH_MIN = 8;

@@ -66,13 +66,21 @@
     return step === null || caption.isAhead ? STEP_LOOKS.open : STEP_LOOKS[step.mark];
   });
 
+  let section = $state<HTMLElement>();
+
+  /** The line that was pressed becomes the entry, which takes over its focus. */
+  function pick(): void {
+    onpick();
+    section?.focus({ preventScroll: true });
+  }
+
   function rowOf(line: StoryLine, isPast: boolean) {
     if (isQuestion(line))
       return {
         name: t().question,
         look: isPast ? ENTRY_LOOKS.question : undefined,
         onclick: () => {
-          onpick();
+          pick();
           prompts.askAgain(line);
         },
       };
@@ -84,7 +92,7 @@
       look: isPast ? STEP_LOOKS[mark] : undefined,
       note: isPast && run.capabilities.network ? `${seconds.toFixed(1)} s` : undefined,
       onclick: () => {
-        onpick();
+        pick();
         player.seek(automatic?.shownAt ?? frame);
       },
     };
@@ -106,7 +114,7 @@
 
   /**
    * Scrolls each new entry into view, from its top if it is too long. An entry that grows is kept in view, unless the user
-   * has scrolled away from it, or is using one of its controls.
+   * has scrolled away from it, or is moving its slider.
    */
   function reveal(item: HTMLElement): () => void {
     // Each of these brings another entry.
@@ -117,7 +125,7 @@
       if (box === null || item.offsetParent === null) return;
       const [shown, { top, bottom }] = [box.getBoundingClientRect(), item.getBoundingClientRect()];
       const below = Math.max(0, bottom + LINE_HEIGHT - shown.bottom);
-      const isInUse = item.querySelector(':is(input, button):focus') !== null;
+      const isInUse = item.querySelector('input:focus') !== null;
       if (isFolded && isNew) box.scrollTop = 0;
       else if (!isFolded && (isNew || (top >= shown.top && top < shown.bottom && !isInUse)))
         box.scrollTop += Math.min(below, top - shown.top);
@@ -138,7 +146,7 @@
         look={linkLook}
         isTabStop={lines.length === 0}
         onclick={() => {
-          onpick();
+          pick();
           open();
         }}
       />
@@ -153,13 +161,14 @@
     <StoryRow {...rowOf(line, true)} isTabStop={at === past.length - 1} />
   {/each}
   {@render linkRows(true)}
-  <li class="entry" aria-current="step" {@attach reveal}>
-    {#if !isFolded}<StepBadge {look} isCurrent />{/if}
+  <li class={['entry', { wide: entry?.isWide }]} aria-current="step" {@attach reveal}>
+    {#if !isFolded && entry?.isWide !== true}<StepBadge {look} isCurrent />{/if}
     <section
       class="stack"
       aria-label={t().region}
       data-testid="caption"
       tabindex="-1"
+      bind:this={section}
       {@attach keepFocus}
     >
       <PlayedVerdict {run} isHidden={entry !== undefined} />
@@ -208,6 +217,13 @@
   }
   .entry {
     padding-block: 10px var(--space-3);
+  }
+  .wide {
+    margin-inline: calc(8px - var(--side-padding));
+    background: var(--page);
+  }
+  .entry.wide::before {
+    display: none;
   }
   .unnamed {
     align-items: center;

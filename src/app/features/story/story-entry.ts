@@ -5,6 +5,8 @@ import type { StepLook } from '../../drawing';
 export interface StoryEntry {
   readonly look: StepLook;
   readonly body: Snippet;
+  /** Takes the whole width of the column, without a badge. */
+  readonly isWide?: boolean;
 }
 
 /** A line that a screen adds before or after the run's steps, and that leads to another part of the lesson. */

@@ -347,7 +347,7 @@
     --headline: var(--reading);
     --row-height: 30px;
     .chart {
-      flex-basis: clamp(150px, 100dvh - 600px, 280px);
+      flex-basis: clamp(150px, 100dvh - 570px, 280px);
     }
   }
   .brief {

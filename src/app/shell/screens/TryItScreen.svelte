@@ -33,7 +33,7 @@
 <SideColumn
   {run}
   {inspector}
-  entry={{ look: ENTRY_LOOKS.tryIt, body }}
+  entry={{ look: ENTRY_LOOKS.tryIt, body, isWide: true }}
   links={ending.links}
   alerts="invariants"
   back={{ label: t().backButton, perform: ending.openLastStep }}
