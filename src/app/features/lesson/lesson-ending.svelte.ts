@@ -5,7 +5,7 @@ import { isOwnLessonId, isUserLessonId } from '#lessons/user-lesson';
 import t from '#texts/lesson-ending';
 import type { ConclusionInfo, ExerciseSummary, Invitation } from '#worker/protocol/index';
 import { isOwn, tryItOf } from '#worker/protocol/run-kind';
-import { ENTRY_LOOKS, STEP_LOOKS } from '../../drawing';
+import { ENTRY_LOOKS } from '../../drawing';
 import type { ActiveExercise } from '../../run/active-exercise.svelte';
 import type { RunContext } from '../../run/context';
 import type { StoryLink } from '../story/story-entry';
@@ -63,10 +63,7 @@ export class LessonEnding {
   readonly links: readonly StoryLink[] = $derived.by(() => {
     const { run } = this.context.session;
     const takeaway = { name: t().takeawayLine, open: this.openTakeaway };
-    if (run?.kind === 'tryIt') {
-      const steps = { name: t().stepsLine, look: STEP_LOOKS.open, open: this.openLastStep };
-      return run.tryIt.hasConclusion ? [steps, takeaway] : [steps];
-    }
+    if (run?.kind === 'tryIt') return run.tryIt.hasConclusion ? [takeaway] : [];
     const isAtTakeaway = this.part === 'takeaway';
     const look = isAtTakeaway ? ENTRY_LOOKS.tryIt : undefined;
     return [

@@ -218,10 +218,6 @@
   .entry {
     padding-block: 10px var(--space-3);
   }
-  .wide {
-    margin-inline: calc(8px - var(--side-padding));
-    background: var(--page);
-  }
   .entry.wide::before {
     display: none;
   }

@@ -263,7 +263,7 @@
     width: calc(var(--span) + var(--thumb));
     max-width: none;
     height: 44px;
-    margin: 0 0 0 calc(var(--first) - var(--thumb) / 2);
+    margin: 0 0 0 calc(var(--first) - var(--thumb) / 2 - var(--bleed, 0px));
     padding: 0;
     border: 0;
     background: center / var(--span) 6px no-repeat;
@@ -341,12 +341,16 @@
     }
   }
   .outcome {
+    --reading: var(--text-s);
     margin-top: var(--space-2);
   }
   .try-it:has(.outcome) {
-    --headline: var(--reading);
+    --headline: var(--text-l);
     --row-height: 30px;
+    /* The chart reaches into the column's padding, so that its regions' names fit. */
+    --bleed: calc(var(--side-padding) - 8px);
     .chart {
+      margin-inline: calc(-1 * var(--bleed));
       flex-basis: clamp(150px, 100dvh - 570px, 280px);
     }
   }
