@@ -14,14 +14,8 @@ import { endState } from './end-state';
 import { captionOf, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5 } from './release';
 
 test.each([
-  [
-    'kafka-run',
-    { frame: 30, run: { modelId: 'kafka', kind: expect.stringMatching(/sandbox|branch/) } },
-  ],
-  [
-    'minikafka-run',
-    { frame: 5, run: { modelId: 'minikafka', kind: expect.stringMatching(/sandbox|branch/) } },
-  ],
+  ['kafka-run', { frame: 30, run: { modelId: 'kafka', kind: 'sandbox' } }],
+  ['minikafka-run', { frame: 5, run: { modelId: 'minikafka', kind: 'sandbox' } }],
   ['lesson', { frame: 2, run: { title: 'One write', kind: 'scenario' } }],
 ])(
   'the link of the %s opens at its frame, with the result that it was made with',

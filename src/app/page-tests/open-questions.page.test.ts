@@ -57,7 +57,9 @@ test.each(COURSE_PARTS)(
 test.each(CHAPTER_LESSONS)(
   'the chapter’s picture of $id comes before its questions',
   async ({ id }) => {
-    const context = { scenarios: { find: async () => lessonOf(id) } } as unknown as RunContext;
+    const context = {
+      scenarios: { find: () => Promise.resolve(lessonOf(id)) },
+    } as unknown as RunContext;
     const { frame } = await lessonPicture(context, { scenarioId: id });
     expect(frame.index).toBeLessThanOrEqual(defined((await questionsOf(id))[0]).askedAt);
   },

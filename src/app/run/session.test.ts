@@ -150,7 +150,7 @@ test('the list of runs says when each was saved and what happened in it', async 
   await session.perform({ type: 'promote', broker: 2 });
   await session.refreshCatalogue();
   expect(session.catalogue?.runs).toMatchObject([
-    { title: 'Mine', digest: { savedMs: expect.any(Number), elections: 1, lost: 0 } },
+    { title: 'Mine', digest: { savedMs: expect.any(Number) as number, elections: 1, lost: 0 } },
   ]);
 });
 

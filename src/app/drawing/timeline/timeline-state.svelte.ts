@@ -26,8 +26,8 @@ export class TimelineState {
   held = $state.raw<(Shown & { readonly position: number; readonly index: number }) | null>(null);
   private isPressed = $state(false);
   private lastOffset = 0;
-  /** Counts the calls of `pan`, each of which moves the view. */
-  private pans = $state(0);
+  /** The offset to which a drag beyond an edge has moved the view; null outside such a drag. */
+  private panned = $state<number | null>(null);
 
   readonly shown: Shown = $derived.by(() => this.held ?? this.given());
   private readonly index: number = $derived.by(
@@ -56,8 +56,8 @@ export class TimelineState {
   /** The px of the axis at the left edge. It follows the playhead, but holds still under a pressed pointer. */
   readonly offset: number = $derived.by(() => {
     const { axis, width, length, index, lastOffset: offset } = this;
-    this.pans;
-    if (!this.isPressed)
+    if (this.panned !== null) this.lastOffset = this.panned;
+    else if (!this.isPressed)
       this.lastOffset = offsetShowing(axis.xOf(index), { offset, width, length });
     return this.lastOffset;
   });
@@ -106,6 +106,7 @@ export class TimelineState {
   /** Reports that a pointer pressed or released the slider. */
   readonly press = (isPressed: boolean): void => {
     this.isPressed = isPressed;
+    this.panned = null;
     this.context.player.drag(isPressed);
   };
 
@@ -119,8 +120,7 @@ export class TimelineState {
   /** Moves the view under a pressed pointer by some px. Returns false at the end of the axis. */
   pan(px: number): boolean {
     const { offset, length, width } = this;
-    this.lastOffset = clamp(offset + px, { min: 0, max: Math.max(0, length - width) });
-    this.pans += 1;
-    return this.lastOffset !== offset;
+    this.panned = clamp(offset + px, { min: 0, max: Math.max(0, length - width) });
+    return this.panned !== offset;
   }
 }
