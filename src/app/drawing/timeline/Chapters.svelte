@@ -116,7 +116,6 @@
     color: var(--ink2);
     font: var(--text-xs) var(--mono);
     letter-spacing: -0.05em;
-    letter-spacing: -0.04em;
   }
   .thin {
     top: 19px;
