@@ -114,7 +114,7 @@ export class Debriefing {
     const { run, index } = session;
     const isCurrent = (one: ShownDebrief): boolean =>
       one.runId === run?.runId && one.commandCount === run.commandCount;
-    if (shown !== null && (player.playing || !isCurrent(shown)))
+    if (shown !== null && (player.playing || player.dragging || !isCurrent(shown)))
       untrack(() => {
         this.close();
       });

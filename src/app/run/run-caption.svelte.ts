@@ -8,6 +8,7 @@ import type { Predictions } from './predictions.svelte';
 import type { RunPlayer } from './run-player.svelte';
 import type { Selector } from './selector.svelte';
 import type { Session } from './session.svelte';
+import { shownSteps } from './shown-steps';
 
 interface Words {
   readonly text: string;
@@ -63,6 +64,16 @@ export class RunCaption {
       run.steps.find(({ frame, text }) => frame === this.pictured?.index && text !== null),
     );
   });
+  /** The step of the run's story on whose way the user has put the playhead. A wait before it has the cluster's state instead. */
+  private readonly approached: Words | null = $derived.by(() => {
+    const { pictured, session } = this;
+    const player = this.player();
+    if (pictured === null || player.playing || player.hasSteppedTo(session.index)) return null;
+    const step = shownSteps(session).find(({ frame }) => frame >= session.index);
+    if (step?.automatic === undefined || (step.eventAt ?? 0) <= pictured.index) return null;
+    const nowMs = session.moment === null ? 0 : motionOf(session.moment).nowMs;
+    return step.automatic.atMs - nowMs < NEWS_MS ? { text: step.name, step } : null;
+  });
   private readonly aboutMessage: Words | null = $derived.by(() => {
     const { highlighted, answer } = this.selector();
     if (highlighted.kind !== 'message' || answer === null || this.player().playing) return null;
@@ -78,6 +89,7 @@ export class RunCaption {
     () =>
       this.aboutMessage ??
       this.narration ??
+      this.approached ??
       this.paced.current ??
       this.ofPicture ?? { text: this.pictured?.sentence ?? '', step: null },
   );

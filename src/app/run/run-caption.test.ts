@@ -223,7 +223,7 @@ test.each([false, true])(
   },
 );
 
-test('a fenced request has the mark of a rejection, and Why names its error', async () => {
+test('a fenced request has its own mark, and Why names its error and its rule', async () => {
   const { session, caption } = await open('leader-and-followers');
   const wait = (ms: number) => ({ type: 'advanceClock', ms });
   const commands = [
@@ -239,7 +239,8 @@ test('a fenced request has the mark of a rejection, and Why names its error', as
   expect(fenced.map(({ text: told }) => told).join()).toContain('a client’s request');
   for (const { mark, frame } of fenced) {
     await session.seek(frame);
-    expect([mark, caption.answer?.error]).toEqual(['rejected', 'FENCED_LEADER_EPOCH']);
+    expect([mark, caption.answer?.error]).toEqual(['fenced', 'FENCED_LEADER_EPOCH']);
+    expect(caption.answer?.why.rule).toMatch(/^(FF-2\.3|AP-)/);
   }
 });
 
@@ -252,4 +253,26 @@ test('within a step, a resting playhead has the step’s name and its last event
   expect(session.restsAt).toBeNull();
   expect(caption.text).toBe(step?.name);
   expect(caption.eventSentence).toMatch(/\w+\.$/);
+});
+
+test('on the way to a step of a run’s story, a resting playhead names that step, and never the one before', async () => {
+  const { session, player, caption } = await open('leader-and-followers');
+  const wait = (ms: number) => ({ type: 'advanceClock', ms });
+  const commands = [
+    wait(5_000),
+    { type: 'pause', node: 1 },
+    wait(20_000),
+    { type: 'resume', node: 1 },
+    wait(5_000),
+  ];
+  const text = JSON.stringify({ config: newSandbox().config, commands });
+  await session.open({ type: 'importRun', text });
+  const steps = session.run?.steps.filter(({ automatic }) => automatic !== undefined) ?? [];
+  const quick = steps.filter((step, at) => step.nowMs - (steps[at - 1]?.nowMs ?? -Infinity) < 50);
+  expect(quick.length).toBeGreaterThan(1);
+  for (const { eventAt = 0, name, label } of quick) {
+    player.seek(eventAt - 0.99);
+    await pass(PAINT_MS);
+    expect([caption.step?.label, caption.text]).toEqual([label, name]);
+  }
 });

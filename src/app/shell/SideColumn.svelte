@@ -2,6 +2,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import List from '@lucide/svelte/icons/list';
   import { untrack, type Snippet } from 'svelte';
+  import common from '#texts/common';
   import debriefTexts from '#texts/debrief';
   import t from '#texts/shell';
   import type { RunInfo } from '#worker/protocol/index';
@@ -34,7 +35,7 @@
     readonly back?: StoryButton | undefined;
     readonly next?: StoryButton | undefined;
   }
-  const { run, inspector, head, links, request, alerts = 'all', back, ...given }: Props = $props();
+  const { run, inspector, head, links, request, alerts = 'all', ...given }: Props = $props();
   const { session, player, caption, prompts, debriefing, openFolds } = getRunContext();
   const parts = $derived(investigate.module);
 
@@ -44,6 +45,16 @@
     isDebriefing
       ? { label: debriefTexts().keepPlaying, isPrimary: true, perform: debriefing.keepPlaying }
       : given.next,
+  );
+  const back = $derived(
+    isDebriefing
+      ? {
+          label: common().close,
+          perform: () => {
+            debriefing.close();
+          },
+        }
+      : given.back,
   );
   const sharesPlace = $derived(compact.current || editing.lessonOf(run) !== null);
   const isFolded = $derived(sharesPlace && !inspector.isOpen);

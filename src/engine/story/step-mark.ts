@@ -14,7 +14,7 @@ const MARKS: Partial<Record<StepKind, Mark>> = {
   truncation: 'truncated',
   shrink: 'isrShrank',
   expand: 'isrGrew',
-  fenced: 'rejected',
+  fenced: 'fenced',
   rejection: 'rejected',
   repair: 'started',
   stall: 'waiting',
@@ -25,6 +25,8 @@ const MARKS: Partial<Record<StepKind, Mark>> = {
 };
 
 export function markOfStep({ rows }: TrackHandle, { main }: StoryStep): Mark {
+  // A write that has timed out may still be committed.
+  if (main.rejection?.error === 'REQUEST_TIMED_OUT') return 'unknown';
   return MARKS[main.kind] ?? rows.marks[main.frame] ?? 'routine';
 }
 

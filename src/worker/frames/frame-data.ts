@@ -1,3 +1,4 @@
+import { because } from '#core/why';
 import { firstSentence } from '#i18n/words';
 import type { SimulationEvent } from '#core/event';
 import { stuckMsAt } from '#core/harms';
@@ -208,12 +209,10 @@ function lightEvent(event: SimulationEvent): SimulationEvent {
   }
 }
 
-/** A rejection of a client's fetch has no event of its own, so the answer for the event that follows from it is led by the step. */
+/** The fencing of a consumer's fetch has no event, so its answer is made from its step and from the event that follows from it. */
 function withRejection(answer: Answer, { step, text }: Caption): Answer {
-  const error = step?.main.rejection?.error;
-  if (step?.main.kind !== 'fenced' || error === undefined || (answer.error ?? null) !== null)
-    return answer;
+  if (step?.main.kind !== 'fenced' || step.main.event.type !== 'LeaderDiscovered') return answer;
   const sentence = firstSentence(text);
-  const notes = [text.slice(sentence.length).trim(), answer.sentence, ...answer.notes];
-  return { ...answer, sentence, error, notes: notes.filter((note) => note !== '') };
+  const notes = [text.slice(sentence.length).trim(), answer.sentence].filter((note) => note !== '');
+  return { ...answer, sentence, notes, error: 'FENCED_LEADER_EPOCH', why: because('FF-2.3') };
 }

@@ -1,5 +1,4 @@
 /** What the page shows of one position of a Try it: its words, and the subject of its picture. */
-import { markOfFrames } from '#engine/story/step-mark';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
 import { localizeScenario } from '#lessons/localize';
@@ -54,7 +53,7 @@ function infoAt(
       {
         label: TRY_LABEL,
         name: regions[region]?.name ?? t().resultStep,
-        mark: markOfFrames(track, -1, frame),
+        mark: 'configured',
         text: paragraph(explanation === undefined ? [headline] : [headline, explanation]),
         commandNumber: track.commandNumberOf(frame),
         firstFrame: 0,
