@@ -94,6 +94,7 @@ for (const [width, height] of [
   [1280, 720],
   [1024, 768],
   [390, 844],
+  [390, 664],
 ] as const)
   for (const id of COURSE)
     test(`${id} can be done on the stage at ${width}x${height}, and shows each verdict and caption whole`, async ({
@@ -117,10 +118,7 @@ for (const [width, height] of [
         } else await simulator.stepButton('Next').click();
         await simulator.idle();
         if (await choices.first().isVisible()) continue;
-        // On a phone, a caption can scroll under the verdict on a wrong guess.
-        const hasVerdict = width < 1024 && (await page.getByTestId('guess-verdict').isVisible());
-        if (!hasVerdict)
-          await expect.soft(simulator.captionText, page.url()).toBeInViewport({ ratio: 0.99 });
+        await expect.soft(simulator.captionText, page.url()).toBeInViewport({ ratio: 0.99 });
       }
       expect(used).toBeGreaterThan(0);
       expect(page.url()).toContain(`#/kafka/${id}/`);

@@ -112,6 +112,7 @@ export class RunCaption {
   readonly answer: Answer | null = $derived.by(() => {
     const frame = this.session.moment?.frame;
     if (frame === undefined) return null;
+    if (this.approached !== null) return this.pictured?.answer ?? null;
     return ((this.player().hasSteppedTo(frame.index) ? null : frame.summary) ?? frame).answer;
   });
   /** Whether playback is on the way to the step that is narrated, so that the caption is only that step's name. */

@@ -37,6 +37,8 @@
   const parts = $derived(investigate.module);
   const editedLesson = $derived(editing.lessonOf(run));
 
+  const isJudging = $derived(context.prompts.judged !== null && !context.player.dragging);
+
   // The inspector would cover an editor that has just opened.
   $effect(() => {
     if (editedLesson !== null) untrack(inspector.close);
@@ -64,7 +66,7 @@
   <section class="timeline" aria-label={t().timeline} data-testid="timeline-area">
     <RunTimeline editsFaults thin={compact.current} />
   </section>
-  <div class={['side', { sheet: inspector.isOpen || editedLesson !== null }]}>
+  <div class={['side', { sheet: inspector.isOpen || editedLesson !== null, judging: isJudging }]}>
     {#if editedLesson !== null}
       {#key editedLesson}
         <section
@@ -160,6 +162,13 @@
     }
     .side {
       border-left: 0;
+    }
+    /* A verdict and its step can need the timeline's room too, and a little of the stage's. */
+    .timeline:not(:focus-within) + .judging:not(.sheet) {
+      z-index: 2;
+      align-self: end;
+      min-height: var(--entry-height);
+      max-height: calc(var(--entry-height) + 90px);
     }
     .sheet {
       grid-area: auto;

@@ -10,7 +10,7 @@
 
   /** What the stage shows, as a headline and its reason. While a step plays, only its name. */
   const { run }: { run: RunInfo } = $props();
-  const { caption, story } = getRunContext();
+  const { caption, player, story } = getRunContext();
   const code = $derived(caption.isAhead ? undefined : caption.step?.code);
 </script>
 
@@ -19,7 +19,11 @@
   data-testid="caption-text"
   lang={caption.step === null ? undefined : foreign(run.language)}
 >
-  <Told text={caption.text} reason={caption.eventSentence} />
+  <Told
+    text={caption.text}
+    lead={caption.isAhead && !player.playing ? t().onTheWay : undefined}
+    reason={caption.eventSentence && t().soFar(caption.eventSentence)}
+  />
 </div>
 {#if code !== undefined}<StepCode {...code} />{/if}
 <NamedMetrics />

@@ -6,7 +6,7 @@
     readonly text: string;
     /** Stands under a text that is only a headline. */
     readonly reason?: string | null;
-    readonly lead?: string;
+    readonly lead?: string | undefined;
     readonly tone?: 'accent' | 'ok';
   }
   const { text, reason = null, lead, tone = 'accent' }: Props = $props();

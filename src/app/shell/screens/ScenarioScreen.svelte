@@ -6,6 +6,7 @@
   import Takeaway from '../../features/lesson/Takeaway.svelte';
   import type { StoryButton } from '../../features/story/story-entry';
   import { getRunContext } from '../../run/context';
+  import { compact } from '../../ui/compact';
   import { getUiContext } from '../../ui/context';
   import SideColumn from '../SideColumn.svelte';
   import LessonHead from './LessonHead.svelte';
@@ -13,11 +14,14 @@
 
   /** A lesson or a scenario as its author wrote it, up to its takeaway. */
   const { run, inspector, ending, exercise }: ScreenProps<'scenario'> = $props();
-  const { session } = getRunContext();
+  const { session, prompts } = getRunContext();
   const { dialogs } = getUiContext();
   const isAtTakeaway = $derived(ending.part === 'takeaway');
   /** The notice of a loss would compete with the request for the next command. */
   const stillInvites = $derived(run.invitations.some(({ frame }) => frame >= session.index));
+
+  /** A verdict and its step need all of a compact column. The control still glows on the stage. */
+  const isCrowded = $derived(compact.current && prompts.judged !== null);
 
   const back: StoryButton | undefined = $derived(
     isAtTakeaway
@@ -57,7 +61,7 @@
   {#snippet request()}
     {#if exercise.task !== null}
       <ExerciseTask task={exercise.task} onstop={exercise.stop} />
-    {:else if ending.invitation !== undefined}
+    {:else if ending.invitation !== undefined && !isCrowded}
       <InvitationText invitation={ending.invitation} />
     {/if}
   {/snippet}
