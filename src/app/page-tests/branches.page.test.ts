@@ -16,6 +16,7 @@ import {
   find,
   frame,
   idle,
+  lastFrame,
   leaveLearn,
   link,
   load,
@@ -67,14 +68,15 @@ test('branch controls appear with the first branch and switch between the runs',
   expect(screen.queryByLabelText(/^Branches/)).toBeNull();
   await press('b');
   await expectText('title', 'Branch 1');
+  const shared = lastFrame();
   await press('Home');
   await fill(field(/^Branches/), 'Original run');
   expect(textOf(await find('title'))).not.toContain('Branch 1');
-  expect(frame()).toBe(25);
+  expect(frame()).toBe(shared);
   await press('Home');
   await fill(field(/^Branches/), textOf((await field(/^Branches/)).querySelectorAll('option')[1]));
   await expectText('title', 'Branch 1');
-  expect(frame()).toBe(25);
+  expect(frame()).toBe(shared);
 });
 
 test('a form says what would happen, and rejects invalid input with the reason', async () => {
@@ -115,6 +117,7 @@ test('restarting the cluster is a command, which a reload keeps', async () => {
   await tab('Why');
   const before = sentence();
   await reload();
+  await tab('Why');
   await expect.poll(sentence).toBe(before);
 });
 

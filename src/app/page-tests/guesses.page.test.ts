@@ -126,20 +126,6 @@ test('Show all reveals the chart and the rule', async () => {
   await expectText('caption', 'one failure removes it');
 });
 
-test('the chapter’s page has the six lines that its program prints', async () => {
-  await open('#/chapter');
-  await expect
-    .poll(() => [...document.querySelectorAll('samp')].map(textOf))
-    .toEqual([
-      'initial ISR: [1, 2]',
-      'after leader-only append: [1]',
-      'acks=all precheck: NOT_ENOUGH_REPLICAS',
-      'after follower catch-up: [1, 2] HW: 1',
-      'promoted leader/epoch: 2 1',
-      'stale request: FENCED_LEADER_EPOCH',
-    ]);
-});
-
 test('the last objective leads to the experiment, which has no clock and leads to the exercises', async () => {
   await open('#/minikafka/restart-and-promote/empty');
   await next();

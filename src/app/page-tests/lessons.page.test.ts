@@ -34,7 +34,7 @@ test('a URL opens a scenario at its opening step, or at the step that it names',
   await open(EXPERIMENT);
   await expectText('title', 'ISR changes and leader epochs in MiniKafka');
   await expectText('caption-text', 'The leader rejects “two”');
-  await expectAbsent('inspector');
+  await expectAbsent('why');
   await open(`${EXPERIMENT}/promote`);
   await expectText('caption-text', 'broker 2 can be promoted to leader');
   expect(frame()).toBe(9);
@@ -164,18 +164,12 @@ test('a lesson ends with a takeaway and a challenge, and leads to the next lesso
   await expectText('title', 'Log truncation');
 });
 
-test('the inspector and the detail level stay as the user left them @full', async () => {
+test('the detail level stays as the user left it @full', async () => {
   await open(`${LESSON}/38`);
-  await expectAbsent('inspector');
   expect(textOf(await find('stage'))).not.toContain('(ELR)');
   await more('Show the internals');
-  await tab('Why');
   await reload();
-  await find('why');
   await expectText('stage', '(ELR)');
-  await click(button('Close the inspector'));
-  await reload();
-  await expectAbsent('inspector');
 });
 
 test('a lost record announces itself, and nothing says that all invariants hold', async () => {

@@ -77,4 +77,12 @@ test('the chapter lists the experiment’s steps up to its first question, and a
   await answerAll(EXPERIMENT.id);
   await load('#/chapter');
   await expect.poll(listed).toBe(stepsIn(steps.length));
+  expect([...document.querySelectorAll('samp')].map(textOf)).toEqual([
+    'initial ISR: [1, 2]',
+    'after leader-only append: [1]',
+    'acks=all precheck: NOT_ENOUGH_REPLICAS',
+    'after follower catch-up: [1, 2] HW: 1',
+    'promoted leader/epoch: 2 1',
+    'stale request: FENCED_LEADER_EPOCH',
+  ]);
 });

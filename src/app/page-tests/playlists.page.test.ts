@@ -15,7 +15,6 @@ import {
   find,
   link,
   load,
-  more,
   open,
   press,
   pressOn,
@@ -153,7 +152,7 @@ test('an HTML file has the notes only if they are ticked in this dialog', async 
   });
   await make();
   for (const withNotes of [true, false]) {
-    await more('Export…');
+    await click(button('Export…'));
     expect(await field(/^With my notes/)).not.toBeChecked();
     if (withNotes) await click(field(/^With my notes/));
     await click(button('Export'));
@@ -196,7 +195,7 @@ test('slides are added and edited, travel in a link, and stay plain text @full',
   await emptyProfile();
   await load(address);
   await expect.poll(stepNames).toEqual([TITLE, ...ORDER, '<i>Sum</i>']);
-  await more('Export…');
+  await click(button('Export…'));
   await click(field('Handout'));
   await click(link('Open the handout'));
   await expect.poll(() => all('slide').map(textOf).at(-1)).toMatch(/^<i>Sum<\/i>\s*\*\*One/);
