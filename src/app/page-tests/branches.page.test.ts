@@ -68,7 +68,8 @@ test('branch controls appear with the first branch and switch between the runs',
   expect(screen.queryByLabelText(/^Branches/)).toBeNull();
   await press('b');
   await expectText('title', 'Branch 1');
-  const shared = lastFrame();
+  // The branch ends the command that it cuts short with a frame of its own.
+  const shared = lastFrame() - 1;
   await press('Home');
   await fill(field(/^Branches/), 'Original run');
   expect(textOf(await find('title'))).not.toContain('Branch 1');

@@ -17,7 +17,7 @@ test('a menu closes when another lesson opens', async () => {
   await act('broker-1');
   const menu = await byRole('menu');
   location.hash = '#/kafka/deposed-leader-is-fenced/0';
-  await expectText('title', `Lesson ${lessonNumberOf('deposed-leader-is-fenced')}`);
+  await expectText('run-number', `Lesson ${lessonNumberOf('deposed-leader-is-fenced')}`);
   await expect.poll(() => menu.isConnected).toBe(false);
 });
 
