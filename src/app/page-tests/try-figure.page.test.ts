@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import {
   all,
+  button,
   click,
   expectText,
   field,
   link,
-  more,
   open,
   press,
   textOf,
@@ -31,7 +31,7 @@ test('a playlist’s handout shows a Try it among the lesson’s steps', async (
   }));
   await open('#/playlists');
   await upload(field('Open a talk file'), 'talk.json', JSON.stringify({ items }));
-  await more('Export…');
+  await click(button('Export…'));
   await click(field('Handout'));
   await click(link('Open the handout'));
   await expect.poll(() => document.querySelectorAll('figure').length).toBe(3);

@@ -104,7 +104,7 @@
     grid-template:
       'picture side' minmax(0, 1fr)
       'timeline side' auto
-      / minmax(0, 1fr) clamp(340px, 29vw, 372px + 2vw);
+      / minmax(0, 1fr) clamp(min(366px, 33vw), 26vw, 440px);
   }
   .picture {
     grid-area: picture;

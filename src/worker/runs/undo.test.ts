@@ -84,7 +84,8 @@ describe('undo', () => {
     const stored = await contents(keyValue);
     await tab.ask({ type: 'undo' });
     const changed = [...(await contents(keyValue))].filter(
-      ([key, text]) => stored.get(key) !== text,
+      // A digest is derived from its run at each save.
+      ([key, text]) => stored.get(key) !== text && !key.endsWith('/digest'),
     );
     expect(changed.map(([key]) => key).toSorted()).toEqual([
       `run/${runId}/playhead`,
