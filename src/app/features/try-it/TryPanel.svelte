@@ -348,7 +348,7 @@
     --headline: var(--text-l);
     --row-height: 30px;
     /* The chart reaches into the column's padding, so that its regions' names fit. */
-    --bleed: calc(var(--side-padding) - 8px);
+    --bleed: calc(var(--side-padding) - 4px);
     .chart {
       margin-inline: calc(-1 * var(--bleed));
       flex-basis: clamp(150px, 100dvh - 570px, 280px);
