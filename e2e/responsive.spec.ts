@@ -16,7 +16,7 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
     await simulator.open('#/kafka/slow-follower/38');
     for (const testId of ['progress-2', 'progress-3', 'min-isr'])
       await expect(simulator.stage.getByTestId(testId)).toBeInViewport();
-    await expect(simulator.stage.locator('text', { hasText: 'Leaving the ISR' })).toBeInViewport();
+    await expect(simulator.stage.locator('text', { hasText: 'Lag 14 of 10 s' })).toBeInViewport();
     await simulator.inspect(simulator.stage.getByTestId('controller-card'));
     await expect(simulator.why.getByTestId('internals')).toContainText('record 3');
     await page.getByRole('button', { name: 'Close the inspector' }).click();
