@@ -143,9 +143,7 @@ test('a presentation’s toolbar is clear of the stage and the steps', async ({
   await present(simulator, '#/kafka/follower-leaves-the-isr/14');
   const toolbar = await boxOf(page.getByRole('toolbar', { name: 'Presenting' }));
   expect(toolbar.top).toBeGreaterThanOrEqual((await boxOf(simulator.stage)).bottom);
-  expect(toolbar.left).toBeGreaterThanOrEqual(
-    (await boxOf(page.getByRole('list', { name: 'Steps' }))).right,
-  );
+  expect(toolbar.left).toBeGreaterThanOrEqual((await boxOf(page.getByText(/^Step \d+ of/))).right);
 });
 
 test('at every size, the stage is in view with its control, and Next is within five Tabs @rest', async ({

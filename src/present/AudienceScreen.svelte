@@ -3,7 +3,7 @@
   import t from '#texts/present';
   import { onMount } from 'svelte';
   import { STAGE_SHARE, TRY_STAGE_SHARE } from './layout/audience-view';
-  import { withoutAnswers } from './agenda';
+  import { positionText } from './agenda';
   import type { PresentAction } from './keys';
   import {
     enterFullscreen,
@@ -17,14 +17,13 @@
   import { SmallScreen } from './small-screen.svelte';
   import { answerLine, letterOf } from './stops';
   import { Presentation } from './presentation.svelte';
-  import ProgressBar from './ProgressBar.svelte';
   import AudienceControls from './AudienceControls.svelte';
   import AudienceQuestion from './AudienceQuestion.svelte';
   import CaptionBand from './CaptionBand.svelte';
   import Narration from './Narration.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
-  import Scrubber from './Scrubber.svelte';
+  import TalkTimeline from './TalkTimeline.svelte';
   import TextSlide from './TextSlide.svelte';
   import WhatIfDialog from './WhatIfDialog.svelte';
   import type { WindowProps } from './window-props';
@@ -33,7 +32,7 @@
   import { getRunContext } from '#app/run/context';
   import { getUiContext } from '#app/ui/context';
 
-  /** The audience view: the stage above its caption and the progress bar, or a slide. */
+  /** The audience view: the stage above its timeline and its caption, or a slide. */
   const { mode, onescape }: WindowProps = $props();
   const context = getRunContext();
   const ui = getUiContext();
@@ -193,7 +192,10 @@
       {#if navigation.question !== null}
         <AudienceQuestion question={navigation.question} />
       {:else}
-        <CaptionBand moment={small.current || slide !== null ? null : session.moment}>
+        <CaptionBand
+          moment={small.current || slide !== null ? null : session.moment}
+          place={positionText(navigation.at, navigation.steps.length)}
+        >
           <Narration
             text={words}
             letter={answered === null ? null : letterOf(answered.right)}
@@ -202,19 +204,10 @@
             isQuiet={notes !== null}
             tiles={slide === null ? session.moment?.frame.tiles : []}
           />
-          {#snippet steps()}
-            <ProgressBar
-              steps={withoutAnswers(navigation.steps, navigation.askedFor ?? navigation.at + 1)}
-              at={navigation.at}
-              askedFor={navigation.askedFor}
-              most={small.current ? 5 : 20}
-              onjump={presentation.jump}
-            />
-          {/snippet}
         </CaptionBand>
       {/if}
       {#if slide === null}
-        <div class="scrubber"><Scrubber {presentation} /></div>
+        <div class="timeline"><TalkTimeline {presentation} /></div>
       {/if}
     </div>
   {/if}
@@ -245,7 +238,6 @@
   .small {
     --u: 0.6px;
     --least: 16px;
-    --progress-min-font: var(--text-s);
     --target: 44px;
     --choices: column;
     --choice-basis: auto;
@@ -317,17 +309,17 @@
     position: relative;
     min-height: 0;
   }
-  /* It lies on the line between the stage and the caption, and goes with the pointer. */
-  main:not(.small) .scrubber {
+  /* It lies on the line between the stage and the caption. */
+  main:not(.small) .timeline {
     position: absolute;
     inset: 0 var(--toolbar-width) auto 0;
     translate: 0 -50%;
   }
   /* A Try it fills its stage to the edge. */
-  main.try:not(.small) .scrubber {
+  main.try:not(.small) .timeline {
     translate: none;
   }
-  .asleep:not(.small) .scrubber:not(:global(:has(:focus-visible))) {
+  .asleep:not(.small) .timeline :global(button:not(:focus-visible)) {
     opacity: 0;
   }
 

@@ -3,21 +3,22 @@
   import type { Moment } from '#app/run/moment';
   import Clock from './Clock.svelte';
 
-  /** What a presentation or video shows under its stage: the caption, and below it the clock and the steps. */
+  /** What a presentation or video shows under its stage: the caption, and below it the clock. */
   interface Props {
     /** Null leaves the clock out. */
     readonly moment: Moment | null;
+    /** How far the talk is. */
+    readonly place?: string;
     readonly children: Snippet;
-    readonly steps: Snippet;
   }
-  const { moment, children, steps }: Props = $props();
+  const { moment, place, children }: Props = $props();
 </script>
 
 <section>
   {@render children()}
-  <div class={{ timed: moment !== null }}>
+  <div>
     {#if moment !== null}<Clock {moment} />{/if}
-    {@render steps()}
+    {#if place !== undefined}<p>{place}</p>{/if}
   </div>
 </section>
 
@@ -28,15 +29,15 @@
     justify-content: space-between;
     height: 100%;
     background: var(--page);
-    border-top: 1px solid var(--socket);
   }
   div {
-    padding: 0 0 calc(2 * var(--u));
-    border-top: 1px solid var(--line);
+    display: flex;
+    align-items: baseline;
+    padding: 0 calc(40 * var(--u)) calc(8 * var(--u)) calc(32 * var(--u));
+    color: var(--ink2);
+    font-size: max(var(--text-xs), 20 * var(--u));
   }
-  .timed {
-    display: grid;
-    grid-template-columns: calc(130 * var(--u)) minmax(0, 1fr);
-    padding-inline: calc(32 * var(--u)) var(--toolbar-width, calc(8 * var(--u)));
+  p {
+    margin-left: auto;
   }
 </style>

@@ -25,11 +25,9 @@
 
 <style>
   p {
-    display: var(--clock-display, block);
+    display: flex;
     align-items: baseline;
     column-gap: 1em;
-    /* Room for the pace, so that nothing moves when it appears. */
-    min-height: var(--clock-height, calc(58 * var(--u)));
     color: var(--ink2);
     font-size: calc(20 * var(--u));
     line-height: 1.2;
@@ -40,7 +38,6 @@
     visibility: var(--slow-motion, inherit);
   }
   b {
-    display: block;
     color: var(--ink);
     font-family: var(--mono);
     font-weight: 700;

@@ -5,7 +5,7 @@
   import PresenterPane from './PresenterPane.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
   import LegendButton from '#app/ui/LegendButton.svelte';
-  import Scrubber from './Scrubber.svelte';
+  import TalkTimeline from './TalkTimeline.svelte';
   import TextSlide from './TextSlide.svelte';
 
   /** What the audience currently sees. */
@@ -34,7 +34,7 @@
     {/if}
   </Miniature>
   {#if presentation.slide === null}
-    <Scrubber {presentation} />
+    <TalkTimeline {presentation} />
     <p class="caption" data-testid="now-sentence">
       {navigation.question?.ask ?? presentation.sentence}
     </p>

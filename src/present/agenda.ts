@@ -8,7 +8,7 @@ import lessonEnding from '#texts/lesson-ending';
 import { TRY_LABEL } from '#input/try-position';
 import { positionOf, type Stop } from './stops';
 
-/** One step of a presentation, as the progress bar and the schedule need it. */
+/** One step of a presentation, as the presenter's list and the schedule need it. */
 export interface AgendaStep {
   /** Unique within the presentation. */
   readonly key: string;
@@ -19,15 +19,11 @@ export interface AgendaStep {
   readonly letters: number;
   /** Title of the scenario that begins here, in a playlist; null: it goes on, or there is only one. */
   readonly begins: string | null;
-  /** Whether it plays one choice of a decision. */
-  readonly isConsequence?: boolean;
-  /** Whether its name could give an answer away. */
-  readonly isHidden?: boolean;
 }
 
 /** Each step is on screen for as long as it takes to say this many letters, in addition to its narration. */
 const LOOK_LETTERS = 120;
-/** The room for a slide's heading in the progress bar. */
+/** The room for a slide's heading in the presenter's list. */
 const LABEL = { room: 340, font: { size: 20, bold: true, snug: true } };
 
 /** The steps of a presentation of one run. */
@@ -80,7 +76,6 @@ export function agendaOfPlaylist(
     return {
       key: String(at),
       name: choice === null ? (known?.name ?? beat) : shortenText(choice, LABEL),
-      ...(choice !== null && { isConsequence: true }),
       isAsked: known?.isAsked ?? false,
       letters: note === '' ? (known?.letters ?? 0) : charactersOf(note),
       begins: goesOn || choice !== null ? null : (scenario?.title ?? scenarioId),
@@ -93,25 +88,8 @@ function agendaStepOfSlide({ heading, text, note }: PlaylistSlide, key: string):
   return { key, name, isAsked: false, letters: charactersOf(text + note), begins: null };
 }
 
-/**
- * Hides the names from the first question or decision that is still open, at or after the step `next`. While a choice plays,
- * its decision is open, and only that choice is named.
- */
-export function withoutAnswers(steps: readonly AgendaStep[], next: number): readonly AgendaStep[] {
-  const playing = steps[next - 1]?.isConsequence === true ? next - 1 : null;
-  const open =
-    playing === null
-      ? steps.findIndex(
-          ({ isAsked, isConsequence }, at) => (isAsked || isConsequence === true) && at >= next,
-        )
-      : steps.findLastIndex(({ isConsequence }, at) => isConsequence !== true && at < playing) + 1;
-  return steps.map((step, at) =>
-    open >= 0 && at >= open && at !== playing ? { ...step, isHidden: true } : step,
-  );
-}
-
 /** How long a step takes, in letters. */
-export function lengthOf({ letters }: Pick<AgendaStep, 'letters'>): number {
+function lengthOf({ letters }: Pick<AgendaStep, 'letters'>): number {
   return LOOK_LETTERS + letters;
 }
 

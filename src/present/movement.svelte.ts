@@ -20,14 +20,11 @@ export class Movement {
     const isWithin = state.from <= session.position && session.position <= state.to;
     return isWithin || (player.playing && player.target === state.to) ? state : null;
   });
-  /** It ends at the current stop, so scrubbing cannot reveal an answer. */
-  private readonly span: Span = $derived.by(() =>
+  /** It ends at the current stop. */
+  readonly span: Span = $derived.by(() =>
     this.current !== null && this.current.from < this.current.to
       ? this.current
       : this.spanTo(this.current?.to ?? this.context.session.index),
-  );
-  private readonly slider = $derived.by(() =>
-    stepSlider(this.span, this.context.session.overview?.playing.times),
   );
   readonly isEmpty: boolean = $derived(this.span.from === this.span.to);
 
@@ -40,11 +37,6 @@ export class Movement {
 
   private set state(state: MovementState | null) {
     this.last = { state, departures: this.context.session.departures };
-  }
-
-  /** From 0 to `SLIDER_MAX`. */
-  get progress(): number {
-    return Math.max(0, this.slider.valueAt(this.context.session.position));
   }
 
   /** Whether it was paused or scrubbed, and rests before its end. */
@@ -94,12 +86,19 @@ export class Movement {
     this.restAt(this.context.session.wanted);
   }
 
-  scrubTo(progress: number): void {
-    if (!this.isEmpty) this.restAt(this.slider.positionAt(Math.max(0, progress)));
+  /** Outside this movement, the one that leads through the position takes its place. */
+  scrubTo(position: number): void {
+    const { run, lastFrame } = this.context.session;
+    const to = stopsOf(run).find(({ frame }) => frame >= position)?.frame ?? lastFrame;
+    const isWithin = this.span.from < position && position <= this.span.to;
+    this.restAt(position, isWithin ? this.span : this.spanTo(to));
   }
 
   scrubBy(direction: -1 | 1): void {
-    this.scrubTo(this.slider.valueAt(this.context.session.wanted) + (direction * SLIDER_MAX) / 20);
+    const { session } = this.context;
+    if (this.isEmpty) return;
+    const { valueAt, positionAt } = stepSlider(this.span, session.overview?.playing.times);
+    this.restAt(positionAt(Math.max(0, valueAt(session.wanted) + (direction * SLIDER_MAX) / 20)));
   }
 
   /** Does what the other window does. `frame` is where that one is, or is playing to. */
@@ -122,8 +121,8 @@ export class Movement {
     return { asks: false, replays: 0, ...this.span, start: null };
   }
 
-  private restAt(position: number): void {
-    const { from, to } = (this.state = this.resting);
+  private restAt(position: number, { from, to } = this.span): void {
+    this.state = { ...this.resting, from, to };
     this.context.player.seek(Math.min(to, Math.max(from + JUST_STARTED, position)));
   }
 

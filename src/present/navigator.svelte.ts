@@ -19,9 +19,19 @@ import { firstSentence } from '#i18n/words';
 import { withUnitsJoined } from '#app/drawing/layout';
 import { scenarioOf } from '#app/run/scenario-of';
 import { agendaOfEnding, agendaOfPlaylist, agendaOfStops, type AgendaStep } from './agenda';
+import { JUST_STARTED } from '#app/run/pacing';
+import { clamp } from '#app/ui/layout/geometry';
 import type { Lookahead, StepReference } from './lookahead';
 import type { Movement } from './movement.svelte';
-import { itemFrom, itemOf, shows, startOf, stopsOfItem } from './talk-order';
+import {
+  itemFrom,
+  itemOf,
+  shows,
+  startOf,
+  stopsOfItem,
+  stretchOf,
+  type Stretch,
+} from './talk-order';
 import { tryStopFrom, type TryStop } from './try-stops';
 import type { PresentationState } from './window-messages';
 import { stopFrom, stopsOf, type Stop, type PresentationPosition } from './stops';
@@ -57,7 +67,7 @@ export class PresentationNavigator {
 
   /** The last frame whose transition is complete, so that no question or answer appears ahead of the picture. */
   private readonly reached = $derived.by(() => Math.floor(this.context.session.position));
-  /** On the way to a step, the progress bar and the presenter's window go with its caption. */
+  /** On the way to a step, the step's number and the presenter's window go with its caption. */
   private readonly captioned = $derived.by(() =>
     Math.max(this.reached, this.context.caption.step?.frame ?? 0),
   );
@@ -122,6 +132,19 @@ export class PresentationNavigator {
   private readonly ownStops: readonly Stop[] = $derived.by(() =>
     this.stops.filter(({ asks }) => asks === null),
   );
+  /** The part of the open run that the timeline shows. */
+  readonly stretch: Stretch = $derived.by(() => {
+    const { run, catalogue } = this.context.session;
+    return stretchOf(this.following, run, catalogue);
+  });
+  /** The last frame that gives no answer away: that of the next question which the audience has yet to answer. */
+  readonly told: number = $derived.by(() => {
+    const { target } = this.movement;
+    if (this.asking || this.isGuessing) return target;
+    const { questions = [] } = this.context.session.run ?? {};
+    const open = questions.find((one) => one.askedAt >= target && !this.hasSeen(one));
+    return open?.askedAt ?? Infinity;
+  });
   /** The stop that one press leads to; null: none in this run. */
   readonly next: Stop | null = $derived.by(() =>
     stopFrom(this.stops, { ...this.place, frame: this.captioned }, 1),
@@ -319,6 +342,17 @@ export class PresentationNavigator {
   jump(at: number, to: 'step' | 'question' = 'step'): void {
     if (this.following !== null) this.toItem(at, to);
     else this.jumpInRun(at, to);
+  }
+
+  /** Goes to a position of the stretch, but never past a question. One that is being asked keeps the playhead in the movement to it. */
+  seek(wanted: number): void {
+    const { following, stretch, movement } = this;
+    const min = this.asking ? movement.span.from + JUST_STARTED : stretch.range.first;
+    const position = Math.min(this.told, clamp(wanted, { min, max: stretch.range.last }));
+    const item = stretch.items.find(({ frame }) => frame >= position)?.item;
+    if (following !== null && item !== undefined && !this.asking)
+      this.position = { ...following, item };
+    movement.scrubTo(position);
   }
 
   /** Does something at once, or after the run that is being opened and what waits for it already. */

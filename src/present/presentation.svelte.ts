@@ -204,9 +204,10 @@ export class Presentation {
     });
   };
 
-  readonly scrubTo = (progress: number): void => {
+  /** Goes to a position on the timeline. */
+  readonly seek = (position: number): void => {
     this.move(() => {
-      this.movement.scrubTo(progress);
+      this.navigation.seek(position);
     });
   };
 

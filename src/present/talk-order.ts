@@ -1,4 +1,6 @@
 /** How one item of a talk leads to the next. */
+import type { FrameRange } from '#app/drawing/timeline/axis';
+import type { FrameIndex } from '#core/ids';
 import { scenarioOf } from '#app/run/scenario-of';
 import { TRY_LABEL } from '#input/try-position';
 import {
@@ -63,4 +65,46 @@ export function stopsOfItem(
   return isConsequence && first < last
     ? stops.slice(first + 1, last + 1)
     : stopsTo(stops, item.beat);
+}
+
+/** The items that follow each other in one run, with their frames, and the frames through which they play. */
+export interface Stretch {
+  readonly items: readonly { readonly item: number; readonly frame: FrameIndex }[];
+  readonly range: FrameRange;
+}
+
+/** The stretch around an item. A consequence is one by itself. Without a playlist, and in a Try it, it is the whole run. */
+export function stretchOf(
+  position: PlaylistPosition | null,
+  run: RunInfo | null,
+  catalogue: Catalogue | null,
+): Stretch {
+  const whole = { items: [], range: { first: 0, last: (run?.frames ?? 1) - 1 } };
+  if (position === null || run === null) return whole;
+  const { items } = position.playlist;
+  const frameOf = (label: string) => run.steps.find((step) => step.label === label)?.frame;
+  const placeOf = (item: number) => {
+    const step = items[item];
+    if (step === undefined || !isStep(step) || !shows(run, step)) return null;
+    const frame = frameOf(step.beat);
+    return frame === undefined ? null : { item, step, frame };
+  };
+  const current = placeOf(position.item);
+  if (current === null) return whole;
+  const beyond = (from: typeof current, direction: -1 | 1): (typeof current)[] => {
+    const next = placeOf(from.item + direction);
+    const goesOn =
+      next !== null &&
+      Math.sign(next.frame - from.frame) === direction &&
+      [from, next].every(({ item }) => choiceOf(items, item) === null);
+    return goesOn ? [next, ...beyond(next, direction)] : [];
+  };
+  const stretch = [...beyond(current, -1).reverse(), current, ...beyond(current, 1)];
+  const [first = current] = stretch;
+  const start = frameOf(startOf({ ...position, item: first.item }, first.step, catalogue)) ?? 0;
+  const before = run.steps.findLast(({ frame }) => frame < first.frame)?.frame ?? 0;
+  return {
+    items: stretch,
+    range: { first: Math.min(start, before), last: (stretch.at(-1) ?? current).frame },
+  };
 }

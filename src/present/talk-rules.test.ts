@@ -9,7 +9,6 @@ import { defined } from '#core/testing/defined';
 import { firstSentence } from '#i18n/words';
 import { lessonStepsOf } from '#lessons/check';
 import { isStep, type PlaylistItem } from '#lessons/playlist';
-import { withoutAnswers } from './agenda';
 import { presentationScale, PROJECTOR_STAGE, TRY_STAGE_SHARE } from './layout/audience-view';
 import { talk, useTalkClock } from './testing/talk';
 
@@ -73,13 +72,8 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
         expect.objectContaining({ position: frame, pace, headline: firstSentence(text ?? '') }),
       );
     }
-    if (navigation.question !== null) {
-      const names = withoutAnswers(navigation.steps, navigation.askedFor ?? NaN);
-      expect(
-        names.findIndex(({ isHidden }) => isHidden),
-        where,
-      ).toBe(navigation.at);
-    } else if (navigation.steps[navigation.at]?.isAsked) expect(isNewItem, where).toBe(false);
+    if (navigation.question !== null) expect(navigation.told, where).toBe(position);
+    else if (navigation.steps[navigation.at]?.isAsked) expect(isNewItem, where).toBe(false);
   }
   expect(visited.size).toBe(items.length);
 }
@@ -153,7 +147,7 @@ test('the other window follows a movement, scrubbing, resuming and each replay',
   expect(played[0]).toBeLessThan(from + 2);
   one.presentation.act({ do: 'scrub', direction: 1 });
   expect(await followed()).toEqual([to, to]);
-  one.presentation.scrubTo(50);
+  one.presentation.seek((from + to) / 2);
   const [middle = NaN] = await followed();
   expect(from < middle && middle < to).toBe(true);
   one.presentation.go(1);
@@ -164,6 +158,32 @@ test('the other window follows a movement, scrubbing, resuming and each replay',
   }
   one.presentation.act({ do: 'end', which: 'end' });
   expect(one.navigation.at).toBe(2);
+});
+
+test('the timeline moves a talk through its run, and stops at a question that is still to come', async () => {
+  const { steps, questions } = defined((await talk([step('missed')])).session.run);
+  const { presentation, navigation, session, watch, press } = await talk([
+    ...steps.map(({ label }) => step(label)),
+    SLIDE,
+  ]);
+  const question = defined(questions[0]);
+  async function dragTo(position: number) {
+    presentation.seek(position);
+    await watch();
+    return session.position;
+  }
+  expect(await dragTo(Infinity)).toBe(question.askedAt);
+  await press();
+  expect(navigation.question).toEqual(question);
+  expect(await dragTo(Infinity)).toBe(question.askedAt);
+  await press();
+  expect(session.position).toBe(question.answeredAt);
+  const second = defined(steps[1]).frame;
+  expect(await dragTo(second - 0.5)).toBe(second - 0.5);
+  expect(navigation.at).toBe(1);
+  await press();
+  expect([session.position, navigation.at]).toEqual([second, 1]);
+  expect(await dragTo(question.answeredAt)).toBe(question.answeredAt);
 });
 
 test('a choice plays only its consequence, and going back returns to the decision', async () => {
@@ -180,10 +200,7 @@ test('a choice plays only its consequence, and going back returns to the decisio
     presentation.act({ do: 'broker', broker });
     await watch();
     expect(presentation.sentence).toMatch(/^The shop sends/);
-    const named = withoutAnswers(navigation.steps, navigation.at + 1).flatMap(({ isHidden }, at) =>
-      at > decision && isHidden !== true ? at : [],
-    );
-    expect(named).toEqual([decision + broker]);
+    expect(navigation.stretch.items.map(({ item }) => item)).toEqual([decision + broker]);
     while (navigation.next !== null) await press();
     expect(presentation.sentence).toMatch(outcome);
     await press();

@@ -6,7 +6,7 @@
 
   /** One video frame of any subject. */
   const { content }: { content: FrameContent } = $props();
-  const { run, moment, charted, compared, shown, scenario, width, height, shows } =
+  const { run, moment, playing, charted, compared, shown, scenario, width, height, shows } =
     $derived(content);
   const showsTitle = $derived(shown.words.kind === 'title' || shown.words.kind === 'thumbnail');
 </script>
@@ -15,6 +15,7 @@
   <VideoFrame
     run={run ?? null}
     moment={moment ?? null}
+    {playing}
     {charted}
     {shown}
     {scenario}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { figureWording } from '#present/figure-wording';
   import t from '#texts/video';
-  import { reachedStep } from '#engine/reached-step';
+  import type { PlayingAxis } from '#engine/frame-times';
   import type { RunInfo } from '#worker/protocol/index';
   import type { VideoFrameState } from './layout/frames';
   import type { FrameFormat } from './layout/size';
@@ -10,10 +10,8 @@
   import { captionArea, paddingOf, STAGE_ABOVE_QUESTION, stageArea } from './layout/stage-area';
   import { Stage } from '#app/drawing/index';
   import { captionText } from '#app/drawing/layout';
-  import { agendaOfStops } from '#present/agenda';
-  import { stopsOf } from '#present/stops';
   import { beforeAnswers } from '#app/run/unanswered';
-  import ProgressBar from '#present/ProgressBar.svelte';
+  import StillTimeline from '#app/drawing/timeline/StillTimeline.svelte';
   import AudienceQuestion from '#present/AudienceQuestion.svelte';
   import CaptionBand from '#present/CaptionBand.svelte';
   import Narration from '#present/Narration.svelte';
@@ -24,18 +22,29 @@
   import VideoCard from './VideoCard.svelte';
 
   /**
-   * One video frame: the stage, the caption and the steps, without controls. It depends only on its props and not on
+   * One video frame: the stage, the timeline and the caption, without controls. It depends only on its props and not on
    * the window size, because it is both captured in a window and rendered without one.
    */
   interface Props extends FrameFormat {
     readonly run: RunInfo | null;
     /** Null before the run is open. */
     readonly moment: Moment | null;
+    readonly playing?: PlayingAxis | undefined;
     readonly charted?: ChartedTry | undefined;
     readonly shown: VideoFrameState;
     readonly scenario: VideoScript['scenario'] | null;
   }
-  const { run, moment: given, charted, shown, scenario, width, height, shows }: Props = $props();
+  const {
+    run,
+    moment: given,
+    playing,
+    charted,
+    shown,
+    scenario,
+    width,
+    height,
+    shows,
+  }: Props = $props();
 
   const { words, camera = { x: 0, y: 0, width: 1, height: 1 } } = $derived(shown);
   const room = $derived(stageArea({ width, height }, run));
@@ -43,13 +52,6 @@
   const chartHeight = $derived(room.phone && charted !== undefined ? Math.round(height / 4) : 0);
   const wording = $derived(figureWording(scenario?.id ?? null));
   const PANEL_WIDTH = FIGURE.width - FIGURE_STAGE.width;
-  const index = $derived(given?.frame.index ?? 0);
-  const stops = $derived(stopsOf(run).filter(({ asks }) => asks === null));
-  const agenda = $derived(agendaOfStops(stops));
-  // The progress bar names the step whose caption is shown, also on the way to it.
-  const at = $derived(
-    reachedStep(stops, Math.max(index, words.kind === 'text' ? words.at : 0)) ?? 0,
-  );
   const question = $derived(
     words.kind === 'question'
       ? (run?.questions.find(({ askedAt }) => askedAt === words.at) ?? null)
@@ -166,12 +168,17 @@
             {:else}
               <Narration {text} {letter} {lead} {area} {tiles} tag="p" />
             {/if}
-            {#snippet steps()}
-              {#if charted === undefined && !isSpoken && shows === undefined && !room.phone}
-                <ProgressBar steps={agenda} {at} askedFor={null} onjump={() => undefined} />
-              {/if}
-            {/snippet}
           </CaptionBand>
+          {#if run !== null && playing !== undefined && shows === undefined && !room.phone}
+            <div class="timeline" style:scale={room.unit}>
+              <StillTimeline
+                {run}
+                {playing}
+                position={shown.position}
+                width={room.width / room.unit - 80}
+              />
+            </div>
+          {/if}
         {/if}
       </div>
     {/if}
@@ -198,6 +205,12 @@
   .lower {
     position: relative;
     min-height: 0;
+  }
+  .timeline {
+    position: absolute;
+    top: -12px;
+    left: calc(40 * var(--u));
+    transform-origin: left;
   }
   .left {
     position: absolute;
@@ -237,8 +250,6 @@
     font-size: calc(46 * var(--u));
   }
   .vertical {
-    --clock-display: flex;
-    --clock-height: 0;
     --choices: column;
     --choice-basis: auto;
     --choice-least: 0;

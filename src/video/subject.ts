@@ -1,3 +1,4 @@
+import type { PlayingAxis } from '#engine/frame-times';
 import { TRY_LABEL } from '#input/try-position';
 import type { ComparisonInfo, ComparisonSource, RunInfo, StepInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
@@ -35,6 +36,7 @@ export interface VideoSubject {
 interface Scene {
   readonly run?: RunInfo;
   readonly moment?: Moment;
+  readonly playing?: PlayingAxis | undefined;
   readonly charted?: ChartedTry;
   readonly compared?: { readonly info: ComparisonInfo; readonly moment: ComparedMoment };
 }
@@ -83,7 +85,8 @@ export function runSubject(session: Session, run: RunInfo, step: StepInfo | null
     scenes(size) {
       const columns = stageColumns({ ...stageArea(size, run), brokers: run.config.brokers });
       const moments = new Moments(session, columns);
-      return async (position) => ({ run, moment: await moments.at(position) });
+      const playing = session.overview?.playing;
+      return async (position) => ({ run, playing, moment: await moments.at(position) });
     },
   };
 }

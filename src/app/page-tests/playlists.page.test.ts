@@ -278,9 +278,13 @@ test('a ready-made talk is presented in one click, and its copy can be edited @f
 test('the audience does not see the name of a step that answers an upcoming question', async () => {
   await open('#/kafka/unclean-leader-election/outage');
   await press('p');
-  const steps = await screen.findByRole('list', { name: 'Steps' });
-  expect(steps.textContent).toContain('The whole ISR crashes');
+  await screen.findByRole('toolbar', { name: 'Presenting' });
+  const steps = await screen.findByRole('list', { name: 'Chapters' });
+  await expect.poll(() => steps.innerHTML).toContain('The whole ISR crashes');
   expect(steps.innerHTML).not.toContain('The partition is offline');
-  await click(button('Answer', steps));
-  await expect.poll(() => steps.textContent).toContain('The partition is offline');
+  await press('ArrowRight');
+  await screen.findByRole('heading', { name: /\?$/ });
+  expect(steps.innerHTML).not.toContain('The partition is offline');
+  await press('ArrowRight');
+  await expect.poll(() => steps.innerHTML).toContain('The partition is offline');
 });

@@ -9,7 +9,7 @@ import {
   zoomTo,
   TRY_STAGE_SHARE,
 } from './audience-view';
-import { progressBarWindow, sizeOfText } from './text-size';
+import { sizeOfText } from './text-size';
 
 const projector = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
 
@@ -69,13 +69,10 @@ test('a zoom of a stage that scrolls shows the lane in the part that is seen', (
   }
 });
 
-test('long captions use a smaller font, and long presentations show part of the progress bar', () => {
+test('long captions use a smaller font', () => {
   const question = 'The leader still waits. What will its high watermark be?';
   expect(sizeOfText(question, { height: 68 })).toBe(31);
   expect(sizeOfText(question.repeat(5), { height: 68 })).toBe(20);
-  expect(progressBarWindow({ total: 20, current: 0, room: 9 })).toEqual({ from: 0, to: 9 });
-  expect(progressBarWindow({ total: 20, current: 19, room: 9 })).toEqual({ from: 11, to: 20 });
-  expect(progressBarWindow({ total: 4, current: 2, room: 9 })).toEqual({ from: 0, to: 4 });
 });
 
 test.each([

@@ -32,13 +32,3 @@ export function sizeOfChoices(labels: readonly string[]): number {
   );
   return clamp(Math.min(byWord, byText, 28), { min: 20, max: 28 });
 }
-
-/** The part of `total` places that is shown around `current`: from (inclusive) to (exclusive). */
-export function progressBarWindow(given: { total: number; current: number; room: number }): {
-  readonly from: number;
-  readonly to: number;
-} {
-  const { total, current, room } = given;
-  const from = clamp(current - Math.floor(room / 2), { min: 0, max: Math.max(0, total - room) });
-  return { from, to: Math.min(total, from + room) };
-}

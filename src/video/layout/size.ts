@@ -6,7 +6,7 @@ export type Size = Pick<VideoOptions, 'width' | 'height'>;
 
 /** The size for which a video frame is laid out, and what it shows. */
 export interface FrameFormat extends Size {
-  /** A clip has no progress bar, and can leave out the caption too. Absent: the frame has both. */
+  /** A clip has no timeline, and can leave out the caption too. Absent: the frame has both. */
   readonly shows?: 'stage and caption' | 'stage' | undefined;
 }
 

@@ -25,7 +25,7 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
   --script          records nothing: prints each recording's file name and text; with --voice, its spoken form
   --link URL        the link and QR code on the closing card (the scenario's article below SITE_URL, if that is set)
   --from STEP       a clip from the step with this label, which is the end of the step's URL, or from a frame by its number
-  --to STEP         a clip up to this step. A clip has no progress bar and no closing card; its steps are added to the ID
+  --to STEP         a clip up to this step. A clip has no timeline and no closing card; its steps are added to the ID
   --stage-alone     a clip without captions, as high as the stage; adds .stage to the ID
   --vertical        the phone's layout at 1080x1920, or at a portrait --size, with margins for a video app's
                     controls; adds .vertical to the ID

@@ -118,7 +118,7 @@
     letter-spacing: -0.05em;
   }
   .thin {
-    top: 19px;
+    top: calc(var(--row) / 2 - 3px);
     height: 6px;
   }
   .thin .block {

@@ -11,6 +11,7 @@
   import { durationText } from '../../ui/layout/duration';
   import { observeSize } from '../../ui/observe-size';
   import Chapters from './Chapters.svelte';
+  import Playhead from './Playhead.svelte';
   import { scrub } from './scrub';
   import { isTold } from './secrets';
   import { sliderText } from './slider-text';
@@ -20,11 +21,11 @@
 
   /** Everything along the axis, under one slider. While a run plays, only the playhead moves with each paint. */
   interface Props extends Shown {
-    readonly hasLanes: boolean;
-    readonly editsFaults: boolean;
+    readonly hasLanes?: boolean;
+    readonly editsFaults?: boolean;
   }
   const props: Props = $props();
-  const { run, thin, hasLanes, editsFaults } = $derived(props);
+  const { run, thin, hasLanes = false, editsFaults = false } = $derived(props);
   const context = getRunContext();
   const { session, player } = context;
   const timeline = new TimelineState(context, () => props);
@@ -57,7 +58,7 @@
     if (beyond === 0) return undefined;
     let paint = requestAnimationFrame(function pan() {
       if (!timeline.pan(beyond * PAN_PX)) return;
-      player.seek(timeline.reachable(view.positionAt(beyond * Infinity)));
+      timeline.seek(timeline.reachable(view.positionAt(beyond * Infinity)));
       paint = requestAnimationFrame(pan);
     });
     return () => {
@@ -70,9 +71,7 @@
       beyond = x < 0 ? -1 : x > width ? 1 : 0;
       return timeline.reachable(y === -Infinity ? view.positionAt(x) : pressedPosition(view, x));
     },
-    onseek: (position) => {
-      player.seek(position);
-    },
+    onseek: timeline.seek,
     ondrag: (drags) => {
       beyond = 0;
       timeline.press(drags);
@@ -117,7 +116,7 @@
   {#if forkX >= 0 && forkX <= width}
     <div class="fork" role="img" aria-label={t().branchPoint} style:left="{forkX}px"></div>
   {/if}
-  <div class="playhead" data-playhead style:transform="translateX({playheadX}px)"></div>
+  <Playhead x={playheadX} {thin} />
   {#if axis.length > width + 1 && !thin}
     <!-- The keys move through the whole run, so this bar is only for the pointer. -->
     <div
@@ -125,9 +124,7 @@
       data-testid="whole-run"
       {@attach scrub({
         positionUnder: (x) => timeline.reachable(axis.positionAt((x / width) * axis.length)),
-        onseek: (position) => {
-          player.seek(position);
-        },
+        onseek: timeline.seek,
         ondrag: player.drag,
       })}
     >
@@ -154,8 +151,6 @@
   }
   .ahead,
   .fork,
-  .playhead,
-  .playhead::before,
   .slider,
   .slider::before,
   .whole,
@@ -192,24 +187,6 @@
     border: 5px solid transparent;
     border-top: 6px solid var(--ink2);
   }
-  .playhead {
-    top: 0;
-    left: -1px;
-    width: 2px;
-    height: 100%;
-    background: var(--ink);
-    pointer-events: none;
-    will-change: transform;
-  }
-  .playhead::before {
-    content: '';
-    inset: -3px -6px auto;
-    box-sizing: border-box;
-    height: 54px;
-    border: 2.5px solid var(--page);
-    border-radius: 7px;
-    background: var(--ink);
-  }
   .slider {
     inset: 0 0 auto;
     height: var(--row);
@@ -244,20 +221,10 @@
   }
   .thin .ahead:not(.below) {
     --button: var(--wire);
-    top: 19px;
+    top: calc(var(--row) / 2 - 3px);
     height: 6px;
   }
   .thin .fork {
-    top: 10px;
-  }
-  .thin .playhead {
-    top: var(--row);
-    height: calc(100% - var(--row));
-  }
-  .thin .playhead::before {
-    inset: -34px -11px auto;
-    height: 24px;
-    border-width: 3px;
-    border-radius: 50%;
+    top: calc(var(--row) / 2 - 12px);
   }
 </style>

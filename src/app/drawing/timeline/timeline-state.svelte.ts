@@ -8,11 +8,19 @@ import { AXIS_SIZES, axisOf, type Axis, type FrameRange } from './axis';
 import { lastTold } from './secrets';
 import { offsetShowing, viewOf, type View } from './view';
 
+/** Whatever asks a run's questions itself, as a talk does. */
+export interface Host {
+  /** The last frame that is no secret. */
+  readonly told: number;
+  readonly seek: (position: number) => void;
+}
+
 export interface Shown {
   readonly run: RunInfo;
   readonly overview: Overview;
   readonly range: FrameRange;
   readonly thin: boolean;
+  readonly host?: Host | undefined;
 }
 
 /** The room to the right of a run that grows, in shares of the timeline's width. */
@@ -77,8 +85,10 @@ export class TimelineState {
     return (isBeforeAttempt ? run.conclusion?.startsAt : null) ?? Infinity;
   });
   /** The last frame that is no secret. */
-  readonly told: number = $derived.by(() =>
-    Math.min(this.lastReachable, lastTold(this.context.prompts.unrevealed)),
+  readonly told: number = $derived.by(
+    () =>
+      this.shown.host?.told ??
+      Math.min(this.lastReachable, lastTold(this.context.prompts.unrevealed)),
   );
   /** The end of the last chapter that is not blank. A lesson shows no chapter ahead of the playhead. */
   readonly shownTo: number = $derived.by(() => {
@@ -102,6 +112,10 @@ export class TimelineState {
     const { player, session } = this.context;
     return Math.min(position, player.isLive ? session.index : this.lastReachable);
   }
+
+  readonly seek = (position: number): void => {
+    (this.shown.host ?? this.context.player).seek(position);
+  };
 
   /** Reports that a pointer pressed or released the slider. */
   readonly press = (isPressed: boolean): void => {

@@ -1,14 +1,14 @@
 <script lang="ts">
   import t from '#texts/embed';
   import type { EmbedUrl } from '../../features/embed/url';
-  import EmbedScrubber from './EmbedScrubber.svelte';
+  import ThinTimeline from '../../drawing/timeline/ThinTimeline.svelte';
   import { ownUrl, type Embedding } from './embedding.svelte';
   import { getRunContext } from '../../run/context';
   import { motionOf } from '../../run/motion';
   import { runningClockText } from '../../drawing/layout';
   import LegendButton from '../../ui/LegendButton.svelte';
 
-  /** The last line of an embedded page: its title, the way to the page itself, and a scrubber, Play and the clock where no timeline has them. */
+  /** The last line of an embedded page: its title, the way to the page itself, and Play, the clock and a short timeline unless these have their own band. */
   const { embedding, language }: { embedding: Embedding; language: EmbedUrl['language'] } =
     $props();
   const { session, player } = getRunContext();
@@ -18,7 +18,9 @@
 
 <div class="foot">
   {#if run !== null && !embedding.has('timeline')}
-    {#if embedding.has('stage') && run.kind !== 'tryIt'}<EmbedScrubber {embedding} />{/if}
+    {#if embedding.has('stage') && run.kind !== 'tryIt'}
+      <div class="timeline"><ThinTimeline range={embedding.scene.range} /></div>
+    {/if}
     <button
       type="button"
       class="play"
@@ -53,7 +55,7 @@
     grid-area: foot;
     display: grid;
     grid-template:
-      'play clock scrubber title legend link' / auto auto auto minmax(0, 1fr)
+      'play clock timeline title legend link' / auto auto auto minmax(0, 1fr)
       auto auto;
     align-items: center;
     margin-top: auto;
@@ -88,6 +90,19 @@
     font-family: var(--mono);
     white-space: nowrap;
   }
+  .timeline {
+    --row: 32px;
+    grid-area: timeline;
+    display: flex;
+    height: var(--row);
+    padding-right: var(--space-2);
+  }
+  @media (width >= 560px) {
+    .timeline {
+      width: min(50vw - 170px, 480px);
+      margin-right: var(--space-2);
+    }
+  }
   .legend {
     grid-area: legend;
     margin-left: var(--space-3);
@@ -100,7 +115,7 @@
   @media (width < 560px) {
     .foot {
       grid-template:
-        'scrubber scrubber scrubber scrubber' auto 'title title title title' auto 'play clock legend link' auto / auto minmax(
+        'timeline timeline timeline timeline' auto 'title title title title' auto 'play clock legend link' auto / auto minmax(
           0,
           1fr
         )

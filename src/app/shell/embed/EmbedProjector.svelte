@@ -1,13 +1,10 @@
 <script lang="ts">
-  import { reachedStep } from '#engine/reached-step';
   import { firstSentence } from '#i18n/words';
-  import { agendaOfStops, withoutAnswers } from '#present/agenda';
   import AudienceQuestion from '#present/AudienceQuestion.svelte';
   import CaptionBand from '#present/CaptionBand.svelte';
   import { figureWording } from '#present/figure-wording';
   import { presentationScale, PROJECTOR_STAGE } from '#present/layout/audience-view';
   import Narration from '#present/Narration.svelte';
-  import ProgressBar from '#present/ProgressBar.svelte';
   import { answerLine, letterOf } from '#present/stops';
   import { beforeAnswers } from '#app/run/unanswered';
   import t from '#texts/present';
@@ -15,6 +12,7 @@
   import type { RunInfo } from '#worker/protocol/index';
   import { Stage } from '../../drawing';
   import { stageColumns } from '../../drawing/layout';
+  import ThinTimeline from '../../drawing/timeline/ThinTimeline.svelte';
   import { getRunContext } from '../../run/context';
   import { observeSize } from '../../ui/observe-size';
   import type { Embedding } from './embedding.svelte';
@@ -31,10 +29,9 @@
   const { moment } = $derived(session);
   const { question } = $derived(scene);
 
-  const stepStops = $derived(scene.stops.filter(({ asks }) => asks === null));
-  const agenda = $derived(agendaOfStops(scene.stops));
-  const at = $derived(
-    reachedStep(stepStops, Math.max(Math.floor(session.position), caption.step?.frame ?? 0)) ?? 0,
+  const told = $derived(
+    scene.stops.find(({ frame, asks }) => asks !== null && frame >= session.index)?.frame ??
+      Infinity,
   );
   const answered = $derived(
     scene.stops.find(
@@ -53,15 +50,6 @@
     const size = { width, height, scale: presentationScale({ width, height }) };
     room = size;
     void session.fit((brokers) => stageColumns({ ...size, phone: false, brokers }));
-  }
-
-  function jump(index: number, to: 'step' | 'question'): void {
-    const step = stepStops[index];
-    scene.jumpTo(
-      to === 'step'
-        ? step
-        : scene.stops.find(({ asks }) => asks !== null && asks === step?.answers),
-    );
   }
 </script>
 
@@ -106,16 +94,11 @@
               tiles={moment?.frame.tiles}
             />
           </div>
-          {#snippet steps()}
-            <ProgressBar
-              steps={withoutAnswers(agenda, at + 1)}
-              {at}
-              askedFor={null}
-              onjump={jump}
-            />
-          {/snippet}
         </CaptionBand>
       {/if}
+      <div class="timeline">
+        <ThinTimeline range={scene.range} host={{ told, seek: player.seek }} />
+      </div>
     </div>
   {/if}
 </div>
@@ -132,7 +115,14 @@
     contain: strict;
   }
   .band {
+    position: relative;
     flex: none;
+  }
+  .timeline {
+    --row: 24px;
+    position: absolute;
+    inset: -12px var(--space-3) auto var(--space-1);
+    display: flex;
   }
   .narration {
     display: contents;
