@@ -45,11 +45,10 @@ const LESSONS = [
 ];
 
 test.each(LESSONS)(
-  'the stage of %s is frozen for at most 35 percent of its captions',
+  'the stage of %s is frozen for at most 35 percent of its speech, and a reader has time for each caption',
   async (id) => {
     const script = await sharedScriptOf(id);
     const all = shotsOf(script, 1);
-    expect(frozenShareOf(all)).toBeLessThanOrEqual(0.35);
     expect(frozenShareOf(spokenShots(script))).toBeLessThanOrEqual(0.35);
     for (const [frame, ms] of script.durations.entries())
       expect(videoMs(script.spans?.[frame] ?? [])).toBeCloseTo(ms);
@@ -91,14 +90,16 @@ test.each([
   ['replication-in-one-minute', 'rejects'],
   ['acks-and-min-isr', 'NOT_ENOUGH_REPLICAS'],
 ])('in %s, the camera moves in smoothly at “%s”', async (id, word) => {
-  const frames = stillsOf(spokenShots(await scriptOf(id)), 30)
+  const script = await scriptOf(id);
+  const step = script.steps.find(({ text, frame }) => frame > 0 && text?.includes(word));
+  const frames = stillsOf(spokenShots(script), 30)
     .map(({ shown }) => shown)
     .filter(({ words }) => words.kind !== 'card');
   const widths = frames.map(({ camera }) => camera?.width ?? 1);
   expect(
     frames.some(
       ({ words, camera }) =>
-        words.kind === 'text' && words.text.includes(word) && (camera?.width ?? 1) < 0.85,
+        words.kind === 'text' && words.at === step?.frame && (camera?.width ?? 1) < 0.85,
     ),
   ).toBe(true);
   expect(
@@ -152,7 +153,7 @@ test.each(
   const script = await sharedScriptOf(id);
   const shots = shotsOf(script, 1);
   const authored = [
-    ...script.steps.map(({ text, name }) => text ?? name),
+    ...script.steps.flatMap(({ text, name }) => [text, name]),
     ...script.questions.map(({ choices, right }) => choices[right]?.label),
   ].join('\n');
   for (const { words } of shots) if (words.kind === 'text') expect(authored).toContain(words.text);
@@ -166,6 +167,15 @@ test.each(
     expect(shots[stated]?.line?.text).toMatch(/^Answer [A-Z]\./);
   }
   expect(shots.map(({ words }) => words.kind).join()).toMatch(/^card,((text|question),)+card$/);
+});
+
+test.each(LESSONS)('in the video of %s, no caption comes before its event', async (id) => {
+  const script = await sharedScriptOf(id);
+  for (const shots of [shotsOf(script, 1), spokenShots(script)])
+    for (const { text, frame, eventAt = frame } of script.steps.slice(1)) {
+      const first = shots.find(({ words }) => words.kind === 'text' && words.text === text);
+      expect(first?.frame, text ?? '').toBeGreaterThanOrEqual(eventAt);
+    }
 });
 
 test('a figure of the essay leads back to the essay', async () => {

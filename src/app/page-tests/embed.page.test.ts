@@ -59,7 +59,7 @@ test.each(['stage', 'sentence', 'timeline', 'panel', 'stage,panel'])(
     const selectors = {
       stage: '[data-testid="stage"]',
       sentence: '[data-testid="sentence"]',
-      timeline: '[role="slider"]',
+      timeline: '[data-timeline]',
       panel: '[data-testid="why"]',
     };
     const shown = () =>

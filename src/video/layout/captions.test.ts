@@ -17,7 +17,8 @@ test('each cue stands exactly while its text is in the picture', () => {
     const { words } = shown;
     const fromMs = (index * 1_000) / fps;
     const cue = cues.find((one) => one.fromMs <= fromMs + 1e-6 && fromMs + 1e-6 < one.toMs);
-    if (words.kind === 'text') expect(cue?.text).toContain(words.text);
+    if (words.kind === 'text' && words.isName) expect(cue).toBeUndefined();
+    else if (words.kind === 'text') expect(cue?.text).toContain(words.text);
     if (words.kind === 'question') expect(cue?.text).toContain('Does it count?');
     if (words.kind === 'card') expect(cue?.text).toBe('An example. What a video does.');
     index += count;

@@ -98,6 +98,7 @@ function captionOf(script: Pick<VideoScript, 'questions'>, words: Caption): stri
     case 'press':
       return words.text;
     case 'text':
+      if (words.isName === true) return null;
       return words.letter === null ? words.text : t().answer(words.letter, words.text);
     case 'question': {
       const question = script.questions.find(({ askedAt }) => askedAt === words.at);

@@ -1,5 +1,5 @@
 /**
- * Fits a step's motion to its words. What moves slows down by one factor, but each part only as far as it is still seen
+ * Fits a step's motion to its speech. What moves slows down by one factor, but each part only as far as it is still seen
  * to move, and whatever does not move is kept short. The headline says what happens, so the key event comes with it:
  *
  *     page    | wait    | travel | key | travel |

@@ -27,19 +27,16 @@ test('a text stands as long as it takes to read, motion included, and never shor
   );
 });
 
-test('a step moves while its caption is read, and then holds its still', () => {
-  const text = 'A record is copied. '.repeat(5);
-  const steps = SCRIPT.steps.map((step) => (step.frame === 2 ? { ...step, text } : step));
-  const step = shotsOf({ ...SCRIPT, steps }, 1).filter(({ frame }) => frame === 1 || frame === 2);
-  expect(step.every(({ words }) => words.kind === 'text' && words.text === text)).toBe(true);
-  expect(sum(step.filter(({ moves }) => moves))).toBeCloseTo(readingMs(text));
-  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false });
-  expect(step.at(-1)?.ms).toBeCloseTo(1_500);
+test('a step has only its name until its event, and its caption is read from there', () => {
+  const text = SCRIPT.steps[1]?.text ?? '';
+  expect(shotsWith('crash')).toMatchObject([{ ms: 700, frame: 1, moves: true }]);
+  expect(sum(shotsWith(text))).toBeCloseTo(readingMs(text));
+  expect(shotsWith(text).at(-1)).toMatchObject({ frame: 2, moves: false });
 });
 
 test('motion slows down only so far', () => {
-  const step = shotsWith(SCRIPT.steps[1]?.text ?? '');
-  expect(step.map(({ ms }) => near(ms))).toEqual([11_200, 560, 200, 1_500]);
+  const step = shotsWith(SCRIPT.steps[1]?.text ?? '').filter(({ moves }) => moves);
+  expect(step.map(({ ms }) => near(ms))).toEqual([560, 200]);
 });
 
 test('motion is never faster than on the page, and a wait without a countdown is short', () => {
@@ -139,11 +136,11 @@ test('frames fill the video exactly, and a new one starts only when something ch
     const positions = pictures.map(({ shown }) => shown.position);
     expect(positions).toEqual(positions.toSorted((one, other) => one - other));
   }
-  // Frame 1 is at rest once its 11,760 ms of motion are over, and each video frame until then is new.
+  // Frame 1 is at rest once its 1,260 ms of motion are over, and each video frame until then is new.
   const moving = stillsOf(shots, 30).filter(
     ({ shown }) => shown.position > 0 && shown.position < 1,
   );
-  expect(moving.length).toBeGreaterThanOrEqual(352);
+  expect(moving.length).toBeGreaterThanOrEqual(37);
 });
 
 test('a beginning is as long as asked, or the whole', () => {
@@ -152,7 +149,7 @@ test('a beginning is as long as asked, or the whole', () => {
 });
 
 test('a beginning that ends during a motion does not speed it up', () => {
-  const ms = sum(shots.filter(({ frame }) => frame === 0)) + 2_000;
+  const ms = sum(shots.filter(({ frame }) => frame === 0)) + 500;
   const cut = stillsOf(beginningOf(shots, ms), 10);
   expect(cut.at(-1)?.shown.position).toBeGreaterThan(0.1);
   expect(cut).toEqual(stillsOf(shots, 10).slice(0, cut.length));

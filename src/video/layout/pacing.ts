@@ -1,5 +1,5 @@
 /**
- * Times a video. A caption lasts as long as it takes to read or to say, and its step moves meanwhile:
+ * Times a video. A caption comes with its step's event, and lasts as long as it takes to read or to say:
  *
  *     text    | title card | opening | step 1         | question 5 4 3 2 1 | answer         | closing card |
  *     stage                | lead-in | motion | still | motion | still     | motion | still |
@@ -181,9 +181,11 @@ function shotsWith(
     chapter = chapterOf(script, part) ?? chapter;
     const words = captionOf(script, part);
     if (step?.automatic !== undefined) {
-      const [leadUp, rest] = untilEvent(script, motion, step);
-      add(leadUp);
-      motion = rest;
+      // In a run without an author, the state is told until a step's event.
+      const leadUp = motion.slice(0, movesBefore(motion, step));
+      const before = headlineAt(script, (leadUp[0]?.frame ?? 0) - 1);
+      add(leadUp.map((move) => ({ ...move, words: before })));
+      motion = motion.slice(leadUp.length);
     }
     if (script.isSweep) add(regionShots(script, part, spokenMs));
     // Time that passes without an event needs no new caption.
@@ -263,7 +265,7 @@ function chapterOf({ steps, questions }: VideoScript, { to }: Part): string | nu
     : step.name;
 }
 
-/** One caption is shown from a step's first motion to the end of its still. A reader looks at the still afterwards, and a listener during the last words. */
+/** A step shows its name until its event, and then its caption. A voice leads up to the event, and a reader begins there. */
 function stepShots(
   script: VideoScript,
   part: Part & PacingOptions & { readonly motion: readonly Move[]; readonly slack: number },
@@ -276,9 +278,16 @@ function stepShots(
   const said = (words: string): string => (letter === null ? words : t().answer(letter, words));
   const line = { id: `frame ${to}`, label: step?.label ?? `frame ${to}`, text: said(text) };
   const wholeMs = spokenMs(line);
+  const ahead = movesBefore(part.motion, step);
   const motion =
     wholeMs === undefined
-      ? stretched(part.motion, part.waitsForReader === false ? 0 : readingMs(text))
+      ? [
+          ...part.motion.slice(0, ahead),
+          ...stretched(
+            part.motion.slice(ahead),
+            part.waitsForReader === false ? 0 : readingMs(text),
+          ),
+        ]
       : timedTo(
           {
             wholeMs,
@@ -294,10 +303,17 @@ function stepShots(
         );
   const holdMs = wholeMs === undefined && (step?.text ?? null) !== null ? HOLD_MS : 0;
   const leastMs = to === script.steps.at(-1)?.frame ? HOLD_MS : REST_MS;
-  const lookedMs = Math.min(videoMs(motion), readingMs(text)) + holdMs;
-  const ms = Math.max(leastMs, Math.max(msOf(line, spokenMs), lookedMs) - videoMs(motion));
+  const leadUp = motion.slice(0, movesBefore(motion, step));
+  const told = motion.slice(leadUp.length);
+  const toldMs = videoMs(wholeMs === undefined ? told : motion);
+  const lookedMs = Math.min(toldMs, readingMs(text)) + holdMs;
+  const ms = Math.max(leastMs, Math.max(msOf(line, spokenMs), lookedMs) - toldMs);
   const words: Caption = wholeMs === undefined ? caption : { ...caption, isSpoken: true };
-  return startingWith(line, withStill(motion, { ms, frame: to, words }));
+  const named: Caption = { ...words, text: step?.name ?? '', isName: true };
+  return startingWith(line, [
+    ...leadUp.map((move) => ({ ...move, words: named })),
+    ...withStill(told, { ms, frame: to, words }),
+  ]);
 }
 
 function withStill(
@@ -362,18 +378,14 @@ function earlyStart(
   ];
 }
 
-/** An automatic step's caption comes with its event. Until then, the caption is that of the frame where the movement began. */
-function untilEvent(
-  script: VideoScript,
-  motion: readonly Move[],
-  { eventAt = 0 }: StepInfo,
-): readonly [readonly Cut[], readonly Move[]] {
-  const isBefore = ({ frame, kind }: Move) =>
-    frame < eventAt || (frame === eventAt && kind !== 'change');
-  const found = motion.findIndex((move) => !isBefore(move));
-  const count = found === -1 ? motion.length : found;
-  const words = headlineAt(script, (motion[0]?.frame ?? eventAt) - 1);
-  return [motion.slice(0, count).map((move) => ({ ...move, words })), motion.slice(count)];
+/** How many moves come before the event from which a step's caption is true. A check shows its result before its frame. */
+function movesBefore(motion: readonly Move[], step: StepInfo | null): number {
+  const eventAt = step?.eventAt ?? step?.frame ?? 0;
+  const found = motion.findIndex(
+    ({ frame, kind, detail }) =>
+      frame > eventAt || (frame === eventAt && (kind === 'change' || detail?.isNew === true)),
+  );
+  return found === -1 ? motion.length : found;
 }
 
 /** The slider pauses where it enters a region until the headline has been read, and then crosses the region. */

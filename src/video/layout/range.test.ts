@@ -33,7 +33,7 @@ test('a range ends with its own caption, not the next step or an unanswered ques
   const captions = between(1, 2).map(({ words }) =>
     words.kind === 'text' ? words.text : words.kind,
   );
-  expect(new Set(captions)).toEqual(new Set(['Broker 2 crashes. '.repeat(12).trim()]));
+  expect(new Set(captions)).toEqual(new Set(['crash', 'Broker 2 crashes. '.repeat(12).trim()]));
 });
 
 test('the last picture stays until its text is read', () => {

@@ -86,6 +86,8 @@ export type Caption =
       readonly letter: string | null;
       /** A voice says the text, so the screen shows only its headline. */
       readonly isSpoken?: true;
+      /** The step's event is yet to come, so the text is only its name. */
+      readonly isName?: true;
     }
   /** The caption of a press in a deck of slides, under its own `lead`. */
   | {

@@ -72,7 +72,7 @@ export const SCRIPT: VideoScript = {
   ],
   steps: [
     step('start', 0, 0, 'Three brokers.'),
-    step('crash', 1, 2, 'Broker 2 crashes. '.repeat(12).trim()),
+    { ...step('crash', 1, 2, 'Broker 2 crashes. '.repeat(12).trim()), eventAt: 1 },
     step('answer', 4, 5, 'It counts: 1 < 2.'),
   ],
   questions: [QUESTION],
