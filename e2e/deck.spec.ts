@@ -55,7 +55,7 @@ async function press(
   const frame = frameOf(page, id);
   await expect(frame.locator('[data-idle]')).toBeVisible();
   await expect(
-    frame.locator('[aria-current="step"], #room-question, [data-testid="step-counter"]'),
+    frame.locator('[data-testid="step-name"], #room-question, [data-testid="step-counter"]'),
   ).toHaveText(words);
 }
 

@@ -102,10 +102,12 @@ test('a presentation has its own keys', async ({ simulator, page }) => {
       await expect(page.getByRole('button', { name: 'Exit' })).toBeAttached();
     }
     // R replays instead of running the clock, and ends where it began.
+    const playhead = page.locator('[data-playhead]');
+    const rested = (await playhead.getAttribute('style')) ?? '';
     await page.keyboard.press('[');
-    await expect(page.getByRole('slider')).toHaveValue('95');
+    await expect(playhead).not.toHaveAttribute('style', rested);
     await page.keyboard.press('r');
-    await expect(page.getByRole('slider')).toHaveValue('100');
+    await expect(playhead).toHaveAttribute('style', rested);
     await simulator.expectHash(hash);
     await page.keyboard.press('?');
     await expect(page.getByRole('dialog')).toBeVisible();

@@ -194,7 +194,7 @@ async function walk(
       readonly name: string;
     } => {
       const question = document.querySelector('[data-testid="room-question"] h1');
-      const step = document.querySelector('[aria-label="Steps"] [aria-current="step"]');
+      const step = document.querySelector('[data-testid="step-name"]');
       const tried = document.querySelector('[data-testid="try-it"]');
       const controls = [
         ...(tried?.querySelectorAll('.value, [aria-pressed="true"], [data-testid="try-result"]') ??

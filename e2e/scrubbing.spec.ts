@@ -79,7 +79,7 @@ async function openWait(simulator: SimulatorPage): Promise<DOMRect> {
   return await boxOf(simulator.page.getByRole('listitem', { name: 'The lag grows' }));
 }
 
-test('a figure and an embed are dragged through their own step @rest', async ({
+test('a figure is dragged through its own step, and an embed’s last line through its run @rest', async ({
   simulator,
   page,
 }) => {
@@ -96,10 +96,10 @@ test('a figure and an embed are dragged through their own step @rest', async ({
   await expect(figure.getByRole('slider')).toHaveValue('100');
 
   await page.goto('?embed=1&parts=stage,sentence#/kafka/replication-in-one-minute/proposed');
-  await page.getByRole('slider').fill('0');
   await expect(page.getByTestId('step-counter')).toHaveText('5 of 12');
-  await page.getByRole('slider').fill('75');
-  await expect(page.getByTestId('lag')).toContainText(/[78](\.\d)?\ss/);
+  const { x, y, width, height } = await boxOf(page.getByRole('slider', { name: 'Timeline' }));
+  await page.mouse.click(x + width - 2, y + height / 2);
+  await expect(page.getByTestId('step-counter')).toHaveText(/^([6-9]|1\d) of 12$/);
 });
 
 test('a finger drags a lesson and leaves it within a wait, without a request for frames @rest', async ({

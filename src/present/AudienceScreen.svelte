@@ -58,6 +58,11 @@
     const { sentence } = presentation;
     return notes ?? (hint === null ? sentence : sentence.replace(hint, t().askForOutcome));
   });
+  const step = $derived({
+    place: positionText(navigation.at, navigation.steps.length),
+    // On the way to its question, a step's name would be the answer.
+    name: navigation.asking ? undefined : navigation.steps[navigation.at]?.name,
+  });
   const { slide } = $derived(presentation);
   const showsOnlySlide = $derived(slide !== null && notes === null);
   const answered = $derived(notes === null ? navigation.answered : null);
@@ -192,10 +197,7 @@
       {#if navigation.question !== null}
         <AudienceQuestion question={navigation.question} />
       {:else}
-        <CaptionBand
-          moment={small.current || slide !== null ? null : session.moment}
-          place={positionText(navigation.at, navigation.steps.length)}
-        >
+        <CaptionBand moment={small.current || slide !== null ? null : session.moment} {step}>
           <Narration
             text={words}
             letter={answered === null ? null : letterOf(answered.right)}

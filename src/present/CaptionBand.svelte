@@ -7,18 +7,23 @@
   interface Props {
     /** Null leaves the clock out. */
     readonly moment: Moment | null;
-    /** How far the talk is. */
-    readonly place?: string;
+    /** How far the talk is, and the name of its step. */
+    readonly step?: { readonly place: string; readonly name: string | undefined };
     readonly children: Snippet;
   }
-  const { moment, place, children }: Props = $props();
+  const { moment, step, children }: Props = $props();
 </script>
 
 <section>
   {@render children()}
   <div>
     {#if moment !== null}<Clock {moment} />{/if}
-    {#if place !== undefined}<p>{place}</p>{/if}
+    {#if step !== undefined}
+      <p>
+        {step.place}
+        {#if step.name !== undefined}· <span data-testid="step-name">{step.name}</span>{/if}
+      </p>
+    {/if}
   </div>
 </section>
 
@@ -33,11 +38,14 @@
   div {
     display: flex;
     align-items: baseline;
+    gap: 1em;
     padding: 0 calc(40 * var(--u)) calc(8 * var(--u)) calc(32 * var(--u));
     color: var(--ink2);
     font-size: max(var(--text-xs), 20 * var(--u));
   }
   p {
     margin-left: auto;
+    line-height: 1.2;
+    text-align: right;
   }
 </style>

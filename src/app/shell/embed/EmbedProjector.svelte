@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { reachedStep } from '#engine/reached-step';
+  import { positionText } from '#present/agenda';
   import { firstSentence } from '#i18n/words';
   import AudienceQuestion from '#present/AudienceQuestion.svelte';
   import CaptionBand from '#present/CaptionBand.svelte';
@@ -29,6 +31,12 @@
   const { moment } = $derived(session);
   const { question } = $derived(scene);
 
+  const step = $derived.by(() => {
+    const stops = scene.stops.filter(({ asks }) => asks === null);
+    const frame = Math.max(Math.floor(session.position), caption.step?.frame ?? 0);
+    const at = reachedStep(stops, frame) ?? 0;
+    return { place: positionText(at, stops.length), name: stops[at]?.step?.name };
+  });
   const told = $derived(
     scene.stops.find(({ frame, asks }) => asks !== null && frame >= session.index)?.frame ??
       Infinity,
@@ -84,7 +92,7 @@
       {#if question !== null}
         <AudienceQuestion {question} />
       {:else}
-        <CaptionBand {moment}>
+        <CaptionBand {moment} {step}>
           <div class="narration" style:--u="{layout.captionUnit}px">
             <Narration
               text={player.pace === 'normal' ? caption.text : firstSentence(caption.text)}
