@@ -55,6 +55,7 @@
   const last = $derived(slider.values.length - 1);
   const { discovery } = context;
   const { chart } = $derived(discovery);
+  const isComplete = $derived(chart?.isComplete === true);
   const series = $derived(hidesResult ? discovery.earlierSeries : discovery.series);
   /** The axis has room for the whole chart from the start, so that a curve never changes its shape. */
   const highest = $derived(Math.max(tryIt.result.outcome, highestOf(chart?.series ?? [])));
@@ -105,19 +106,17 @@
   </h2>
   <p class="key">
     <span>{outcome.label}</span>
-    {#if chart?.isComplete !== true}
-      <span role="status">{t().computing}</span>
-    {:else if !discovery.isWhole && !hidesResult}
-      <button
-        type="button"
-        onclick={() => {
-          discovery.showAll();
-          input?.focus({ preventScroll: true });
-        }}
-      >
-        {t().showAllButton}
-      </button>
-    {/if}
+    <span role="status" class={{ absent: isComplete }}>{t().computing}</span>
+    <button
+      type="button"
+      class={{ absent: !isComplete || discovery.isWhole || hidesResult }}
+      onclick={() => {
+        discovery.showAll();
+        input?.focus({ preventScroll: true });
+      }}
+    >
+      {t().showAllButton}
+    </button>
   </p>
   <div
     class={['chart', { outdated: controls.isLate }]}
@@ -214,11 +213,19 @@
     font-size: var(--text-s);
   }
   .key {
-    min-height: 24px;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
     margin: var(--space-2) 0 var(--space-1);
   }
+  /* The status and the button always hold their cell. Otherwise the label would wrap anew, and move the slider. */
+  .key > :not(:first-child) {
+    grid-area: 1 / 2;
+    justify-self: end;
+  }
+  .absent {
+    visibility: hidden;
+  }
   .key button {
-    flex: none;
     min-height: 24px;
     padding-block: 0;
   }
