@@ -62,6 +62,9 @@ export function registeredDiffers({ view: before }: Reading, { view: after }: Re
   );
 }
 
+/** The number of records that were acknowledged and then lost. */
+export const LOST: ClusterMetric = number('acknowledged and lost', ({ lost }) => lost);
+
 /** What consumers can read and what producers wait for or have lost. */
 export const SERVED: readonly (readonly ClusterMetric[])[] = [
   [
@@ -69,7 +72,7 @@ export const SERVED: readonly (readonly ClusterMetric[])[] = [
     number('readable end', ({ view }) => readableEnd(view)),
   ],
   [number('waiting requests', ({ view }) => waiterCount(view))],
-  [number('acknowledged and lost', ({ lost }) => lost)],
+  [LOST],
 ];
 
 /** Which of {@link SERVED} may differ: bit i for its facet i. */

@@ -14,7 +14,7 @@
 
   /** Every metric with its value before and after the frame, in groups. */
   const { moment }: Pick<PanelProps, 'moment'> = $props();
-  const { session, player, narrative, notify } = getRunContext();
+  const { session, player, narrative, prompts, notify } = getRunContext();
   /** The first frame of the step that this frame summarizes, or null if it summarizes none. */
   const stepFrom = $derived(clockStepFrom(moment.frame, narrative.step));
 
@@ -27,7 +27,9 @@
   /** Groups that were opened or closed by hand; the others are open while something in them changes. */
   let byHand = $state.raw<Readonly<Record<string, boolean>>>({});
   const brokers = $derived(moment.frame.view.brokers.map(({ brokerId }) => brokerId));
-  const groups = $derived(metricGroups(step ?? moment, last, broker));
+  /** The count is hidden even if it is 0, because its absence would otherwise reveal a loss. */
+  const hidesLosses = $derived(prompts.unrevealed.length > 0);
+  const groups = $derived(metricGroups(step ?? moment, last, broker, { hidesLosses }));
   const changes = $derived(changesOf(groups));
   const beans = $derived(changes.filter(({ isBean }) => isBean).length);
   /** Changes that are named above the groups. */
@@ -137,6 +139,7 @@
       {/if}
     </section>
   {/each}
+  {#if hidesLosses}<p class="fine">{t().lossesHiddenNote}</p>{/if}
 </div>
 
 <style>

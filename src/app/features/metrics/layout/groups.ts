@@ -10,7 +10,7 @@ import {
   type Reading,
 } from '#core/metric';
 import { jmxNameOf } from '#core/metric-name';
-import { NUMBERS } from '#models/common/metrics';
+import { LOST, NUMBERS } from '#models/common/metrics';
 import { splitPartitionName } from '#core/partition-name';
 import { brokerOf } from '#core/view';
 import type { FrameData } from '#worker/protocol/index';
@@ -67,12 +67,13 @@ export function reading({ view, produceRequests, metricTotals }: FrameData): Rea
 /**
  * Every metric of the frame with its value in the frame before, by group. `last` is the worker's answer, in the order
  * of `listMetrics`. `broker` keeps what is about one broker and what is about none; null keeps all. The cluster view
- * has only the metrics of whole brokers and of the controller.
+ * has only the metrics of whole brokers and of the controller. `hidesLosses` leaves out the count of lost records.
  */
 export function metricGroups(
   { before, frame }: Pick<Moment, 'before' | 'frame'>,
   last: readonly (FrameIndex | null)[],
   broker: BrokerId | null,
+  { hidesLosses = false } = {},
 ): readonly MetricGroup[] {
   const { view } = frame;
   const set = modelOf(view.modelId).metrics;
@@ -85,6 +86,7 @@ export function metricGroups(
     .map((metric, place): Measured => {
       return { metric, was: metric.read(was), now: metric.read(now), since: last[place] };
     })
+    .filter(({ metric }) => !hidesLosses || metric.name !== LOST.name)
     .filter(({ metric }) => broker === null || metric.broker === null || metric.broker === broker)
     .filter(({ metric }) => frame.cluster === undefined || !isOfOnePartition(metric));
   const names = [...new Set(measured.map(({ metric }) => metric.group))];
