@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
+import { defined } from '#core/testing/defined';
 import { gradeQuestions } from '#lessons/grading';
 import { openTrack } from '#models/load';
 import { loadLanguageAndLessons } from '#content/load-language';
@@ -52,4 +53,20 @@ test('Chinese has the same order, and each reason stays with its choice', async 
     }
   }
   expect(translated).toBeGreaterThan(5);
+});
+
+test.each([
+  ['acks-and-min-isr', 'Two replicas are enough', 'isrShrank'],
+  // The ISR shrinks here too, but the step is about the write.
+  ['acks-and-min-isr', 'acks=all is rejected', 'rejected'],
+  ['leader-and-followers', 'The leader appends', 'append'],
+  // The author slows a link down here, only to make its messages visible.
+  ['how-a-record-is-committed', 'The leader appends', 'append'],
+  ['follower-leaves-the-isr', 'Broker 3 cannot fetch', 'link'],
+  // Nothing happens to the ISR, which the step names, so its gravest event decides.
+  ['unclean-leader-election', 'The whole ISR crashes', 'crashed'],
+])('in %s, “%s” has the mark of its subject', (id, name, mark) => {
+  const { scenario, track } = defined(played.find((each) => each.scenario.id === id));
+  const { steps } = lessonOf(scenario, track, gradeQuestions);
+  expect(steps.find((step) => step.name === name)?.mark).toBe(mark);
 });

@@ -3,6 +3,7 @@ import { callsOf, printedLine } from '#content/chapter-code';
 import { ONE_MINUTE } from '#content/one-minute';
 import { isLive, isWait } from '#core/command';
 import type { FrameIndex, CommandNumber } from '#core/ids';
+import type { NamedSubject } from '#core/subject';
 import { commandName } from '#models/index';
 import { equalCommands } from '#lessons/equal-commands';
 import { rightChoiceOf, type Grader } from '#lessons/grading';
@@ -97,7 +98,7 @@ export function scenarioSteps(
   let previous = -1;
   const steps = lessonSteps.flatMap((step, commandNumber) => {
     if (step === undefined) return [];
-    const info = stepInfo(track, commandNumber, localized.step(step), previous);
+    const info = stepInfo(track, commandNumber, localized.step(step), previous, step.subject);
     previous = info.frame;
     return info;
   });
@@ -147,6 +148,7 @@ function stepInfo(
   commandNumber: CommandNumber,
   { label, name, text }: { label: string; name: string; text: string | null },
   after: FrameIndex = (track.commandStarts[commandNumber] ?? 0) - 1,
+  subject?: NamedSubject,
 ): StepInfo {
   const firstFrame = track.commandStarts[commandNumber] ?? 0;
   const frame = track.lastFrameOf(commandNumber);
@@ -155,7 +157,7 @@ function stepInfo(
   return {
     label,
     name,
-    mark: markOfFrames(track, after, frame),
+    mark: markOfFrames(track, after, frame, subject?.topics),
     text: caption,
     commandNumber,
     firstFrame,
