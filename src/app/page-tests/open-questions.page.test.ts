@@ -10,7 +10,19 @@ import { replay } from '#worker/runs/replay';
 import type { RunContext } from '#worker/runs/run-context';
 import { questionsIn } from '#worker/scenarios/questions';
 import { scenarioRun } from '#worker/storage/run';
-import { all, expectAbsent, expectText, find, load, open, tab, textOf } from '../testing/user';
+import { metric } from '../testing/metrics';
+import {
+  all,
+  button,
+  click,
+  expectAbsent,
+  expectText,
+  find,
+  load,
+  open,
+  tab,
+  textOf,
+} from '../testing/user';
 
 const lessonOf = (id: string) => defined(scenarios.find((lesson) => lesson.id === id));
 
@@ -40,6 +52,30 @@ test.each(sampled([...COURSE], 6))('the inspector waits for each question of %s'
       expect(Math.max(...numbers.map(Number))).toBeLessThanOrEqual(askedAt);
     }
   }
+});
+
+test('the metrics count no lost record until the question about it is answered', async () => {
+  await open('#/kafka/unclean-leader-election/reused');
+  await tab('All metrics');
+  await expectText('metrics', 'The number of lost records appears once');
+  expect(textOf(await find('metrics'))).not.toContain('acknowledged and lost');
+  await click(button(/^Next/, 'step-buttons'));
+  await click(button('a, b', 'caption'));
+  await find('guess-verdict');
+  await tab('All metrics');
+  await expect.poll(() => metric('acknowledged and lost')).toBe('1');
+});
+
+test('like the timeline, the story names the step after a question once that is answered', async () => {
+  await open('#/kafka/unclean-leader-election/reused');
+  await click(button(/^Next/, 'step-buttons'));
+  const choice = await button('a, b', 'caption');
+  expect(textOf(await find('story'))).not.toContain('The loss is permanent');
+  await click(choice);
+  await find('guess-verdict');
+  await click(button(/Back/, 'step-buttons'));
+  await button('a, b', 'caption');
+  await expectText('story', 'The loss is permanent');
 });
 
 test.each(COURSE_PARTS)(

@@ -49,14 +49,13 @@
   const current = $derived(entry === undefined ? (asked ?? step) : null);
   const split = $derived(linesBefore(lines, current, caption.frame));
   const past = $derived(isFolded ? [] : lines.slice(0, split));
-  const hiddenAfter = $derived((asked ?? predictions.open[0])?.askedAt ?? Infinity);
   // Live play computes steps that nobody has seen yet.
   const { named, unnamed } = $derived(
     withoutAnswers(
       isFolded || player.isLive || entry !== undefined
         ? []
         : lines.slice(split + (current === null ? 0 : 1)),
-      hiddenAfter,
+      prompts.unrevealed,
     ),
   );
   const startMs = $derived(session.moment?.frame.startMs ?? 0);

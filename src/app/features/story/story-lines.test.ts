@@ -62,12 +62,12 @@ describe('the lines before the current entry', () => {
 
 describe('the lines to come', () => {
   test('end with the open question, and only the steps after it are counted', () => {
-    const { named, unnamed } = withoutAnswers(lines, whoLeads.askedAt);
+    const { named, unnamed } = withoutAnswers(lines, [whoLeads, isLost]);
     expect([namesOf(named), unnamed]).toEqual([['start', 'crash', 'Who leads?'], 2]);
   });
 
   test('are all named if no question is open', () => {
-    expect(withoutAnswers(lines, Infinity)).toEqual({ named: lines, unnamed: 0 });
+    expect(withoutAnswers(lines, [])).toEqual({ named: lines, unnamed: 0 });
   });
 });
 
@@ -83,7 +83,7 @@ test.each(COURSE)('%s names no step after an open question', async (scenarioId) 
     expect(later).not.toEqual([]);
     for (const current of all.slice(0, all.indexOf(open) + 1)) {
       const split = linesBefore(all, current, 0);
-      const { named, unnamed } = withoutAnswers(all.slice(split + 1), open.askedAt);
+      const { named, unnamed } = withoutAnswers(all.slice(split + 1), [open]);
       const shown = [...all.slice(0, split), current, ...named];
       expect(shown.at(-1)).toBe(open);
       expect(later.filter((each) => shown.includes(each))).toEqual([]);

@@ -1,5 +1,6 @@
 import type { FrameIndex } from '#core/ids';
 import type { QuestionInfo, StepInfo } from '#worker/protocol/index';
+import { lastTold } from '../../drawing/timeline/secrets';
 
 /** A step or a question, which takes one line of the story unless it is the current entry. */
 export type StoryLine = StepInfo | QuestionInfo;
@@ -30,11 +31,12 @@ export function linesBefore(
   return lines.findLastIndex(hasHappened) + 1;
 }
 
-/** Of the lines that are still to come, those that may be named, and the number of steps that would answer the question asked at a frame. */
+/** Of the lines that are still to come, those that may be named, and the number of steps that the timeline hides too. */
 export function withoutAnswers(
   lines: readonly StoryLine[],
-  askedAt: FrameIndex,
+  unrevealed: readonly QuestionInfo[],
 ): { readonly named: readonly StoryLine[]; readonly unnamed: number } {
-  const named = lines.filter((line) => placeOf(line) < askedAt + 1);
+  const told = lastTold(unrevealed);
+  const named = lines.filter((line) => (isQuestion(line) ? line.askedAt : line.frame) <= told);
   return { named, unnamed: lines.slice(named.length).filter((line) => !isQuestion(line)).length };
 }
