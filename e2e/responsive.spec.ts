@@ -302,4 +302,7 @@ test('a phone can pause a live run while the inspector covers the timeline', asy
   await simulator.tab('Why');
   await simulator.stepButton('Pause').click();
   await expect(simulator.stepButton('Play')).toBeInViewport({ ratio: 1 });
+  // Sideways, the timeline and its own button stay in view.
+  await page.setViewportSize({ width: 844, height: 390 });
+  await expect(simulator.stepButton('Play')).toBeHidden();
 });

@@ -171,6 +171,7 @@
       max-height: calc(var(--entry-height) + 90px);
     }
     .sheet {
+      --sheet-play-display: contents;
       grid-area: auto;
       position: absolute;
       inset: auto 0 0;

@@ -15,7 +15,7 @@
   import Story from '../features/story/Story.svelte';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
-  import { compact, upright } from '../ui/compact';
+  import { compact } from '../ui/compact';
   import { keepFocus } from '../ui/keep-focus';
   import { inspectorPanel, investigate } from './chunks';
   import type { Inspector } from './inspector.svelte';
@@ -36,7 +36,8 @@
     readonly next?: StoryButton | undefined;
   }
   const { run, inspector, head, links, request, alerts = 'all', ...given }: Props = $props();
-  const { session, player, caption, prompts, debriefing, openFolds } = getRunContext();
+  const context = getRunContext();
+  const { session, player, caption, prompts, debriefing, openFolds } = context;
   const parts = $derived(investigate.module);
 
   const isDebriefing = $derived(debriefing.shown !== null && parts !== null);
@@ -71,12 +72,6 @@
     inspector.wantsFocus = false;
     panel.focus();
   }
-
-  /** Tab leads on from the story, instead of through the top bar and the stage. */
-  function startTabbing(panel: HTMLElement): void {
-    if (document.activeElement?.matches('body, header a') === true)
-      panel.querySelector<HTMLElement>('[data-testid=caption]')?.focus({ preventScroll: true });
-  }
 </script>
 
 {#snippet debrief()}
@@ -110,7 +105,6 @@
     data-scrolls
     {@attach keepFocus}
     {@attach takeFocus}
-    {@attach startTabbing}
     {@attach (panel: HTMLElement) => {
       if (inspector.tab !== 'story') panel.scrollTop = 0;
     }}
@@ -176,8 +170,9 @@
           {#if isFolded}<List />{:else}<ChevronDown />{/if}
         </button>
       {/if}
-      <!-- The sheet covers the timeline. -->
-      {#if upright.current && !isFolded}<PlayButton {player} />{/if}
+      {#if compact.current && !isFolded}
+        <span class="play"><PlayButton {player} /></span>
+      {/if}
     </StepButtons>
   </div>
 </section>
@@ -217,6 +212,10 @@
   .foot > :global(:last-child),
   .foot > :global(:is([role='status'], .request):has(p, button)) {
     margin-top: var(--space-2);
+  }
+  /* RunFrame.svelte shows this button where the sheet covers the timeline. */
+  .play {
+    display: var(--sheet-play-display, none);
   }
   /* Two lines, whatever the text, so that the panel above stays still. */
   .headline {

@@ -73,6 +73,12 @@
     section?.focus({ preventScroll: true });
   }
 
+  /** Tab leads on from the story, instead of through the top bar and the stage. */
+  function startTabbing(node: HTMLElement): void {
+    if (document.activeElement?.matches('body, header a') === true)
+      node.focus({ preventScroll: true });
+  }
+
   function rowOf(line: StoryLine, isPast: boolean) {
     if (isQuestion(line))
       return {
@@ -169,6 +175,7 @@
       tabindex="-1"
       bind:this={section}
       {@attach keepFocus}
+      {@attach startTabbing}
     >
       <PlayedVerdict {run} isHidden={entry !== undefined} />
       {#if entry !== undefined}
