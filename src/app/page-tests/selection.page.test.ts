@@ -1,7 +1,9 @@
 import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
+import { defined } from '#core/testing/defined';
 import {
   act,
+  all,
   button,
   click,
   expectSentence,
@@ -64,6 +66,18 @@ test('Why answers for a broker and the high watermark, and lets the selection go
   await open(`${EXPERIMENT}/append`);
   await pressOn('high-watermark', 'Enter');
   await expectSentence('held at 0 by broker 2 (LEO 0)');
+});
+
+test('Why leaves a selected record when the playhead moves to another step', async () => {
+  await open('#/kafka/unclean-leader-election/reused');
+  await pressOn(defined(all('record')[0]), 'Enter');
+  await expectText('why', 'Selected');
+  const end = frame();
+  await press('ArrowLeft');
+  await expect.poll(frame).toBe(end - 1);
+  await expectText('why', 'Selected');
+  await click(button(/Back/, 'step-buttons'));
+  await expect.poll(async () => textOf(await find('why'))).not.toContain('Selected');
 });
 
 test.each([

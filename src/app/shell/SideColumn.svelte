@@ -13,6 +13,7 @@
   import StepButtons from '../features/story/StepButtons.svelte';
   import type { StoryButton, StoryEntry, StoryLink } from '../features/story/story-entry';
   import Story from '../features/story/Story.svelte';
+  import { releaseRecord } from '../features/why/release-record';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { compact } from '../ui/compact';
@@ -66,6 +67,8 @@
   $effect(() => {
     if (waiting !== undefined) untrack(inspector.close);
   });
+
+  $effect(releaseRecord(context));
 
   function takeFocus(panel: HTMLElement): void {
     if (!inspector.wantsFocus) return;
