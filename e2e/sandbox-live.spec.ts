@@ -1,4 +1,5 @@
 import { violationsInBothThemes } from './axe';
+import { boxOf } from './box-of';
 import { menuItem } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
@@ -49,4 +50,17 @@ test('an experiment ends with a debrief that leads to a comparison @rest', async
     '1 record was lost with acks=1, against 0 with acks=all.',
   );
   await expect(page.getByTestId('summary')).toHaveText([/1 of them lost/, /0 of them lost/]);
+});
+
+test('four counts share one line of the scoreboard', async ({ simulator, page }) => {
+  await simulator.open('#/sandbox');
+  await simulator.stayPausedAfterActions();
+  const scoreboard = page.getByTestId('scoreboard');
+  await expect(scoreboard).toContainText(/Acknowledged\s*[1-9]/);
+  const { height } = await boxOf(scoreboard);
+  for (const Process of ['2', '3']) await simulator.command('crash', { Process });
+  await simulator.command('advance clock', { Milliseconds: '140000' });
+  await simulator.press('End');
+  await expect(scoreboard.locator('> *')).toHaveCount(4);
+  expect((await boxOf(scoreboard)).height).toBeCloseTo(height, 0);
 });

@@ -136,6 +136,20 @@
     font-size: var(--text-xs);
     font-weight: 400;
   }
+  /* Four counts fit on one line of the side column. The line keeps its height, so that the tabs stay in place. */
+  @media (width >= 1024px) and (height >= 560px) {
+    .scores:has(> :nth-child(4)) {
+      justify-content: space-between;
+      column-gap: var(--space-2);
+      b {
+        font-size: var(--text-l);
+        line-height: calc(1.3 * var(--heading-m));
+      }
+      u {
+        line-height: 1;
+      }
+    }
+  }
   /* In the top bar, which must keep its height. */
   @media (width < 1024px), (height < 560px) {
     .scores {
