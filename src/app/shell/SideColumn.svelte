@@ -13,7 +13,7 @@
   import StepButtons from '../features/story/StepButtons.svelte';
   import type { StoryButton, StoryEntry, StoryLink } from '../features/story/story-entry';
   import Story from '../features/story/Story.svelte';
-  import { releaseRecord } from '../features/why/release-record';
+  import { releaseRecord } from '../features/why/release-record.svelte';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { compact } from '../ui/compact';
