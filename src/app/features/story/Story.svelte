@@ -49,14 +49,13 @@
   const current = $derived(entry === undefined ? (asked ?? step) : null);
   const split = $derived(linesBefore(lines, current, caption.frame));
   const past = $derived(isFolded ? [] : lines.slice(0, split));
-  const hiddenAfter = $derived((asked ?? predictions.open[0])?.askedAt ?? Infinity);
   // Live play computes steps that nobody has seen yet.
   const { named, unnamed } = $derived(
     withoutAnswers(
       isFolded || player.isLive || entry !== undefined
         ? []
         : lines.slice(split + (current === null ? 0 : 1)),
-      hiddenAfter,
+      prompts.unrevealed,
     ),
   );
   const startMs = $derived(session.moment?.frame.startMs ?? 0);
@@ -72,6 +71,12 @@
   function pick(): void {
     onpick();
     section?.focus({ preventScroll: true });
+  }
+
+  /** Tab leads on from the story, instead of through the top bar and the stage. */
+  function startTabbing(node: HTMLElement): void {
+    if (document.activeElement?.matches('body, header a') === true)
+      node.focus({ preventScroll: true });
   }
 
   function rowOf(line: StoryLine, isPast: boolean) {
@@ -170,6 +175,7 @@
       tabindex="-1"
       bind:this={section}
       {@attach keepFocus}
+      {@attach startTabbing}
     >
       <PlayedVerdict {run} isHidden={entry !== undefined} />
       {#if entry !== undefined}
