@@ -27,7 +27,6 @@ test('with one screen, a what-if ends on its causes, and no way out leaves it on
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('lead')).toHaveText('What if broker 4 crashes?');
   await page.keyboard.press('End');
-  await page.getByRole('button', { name: 'Why', exact: true }).click();
   await expect(page.getByTestId('slide')).toContainText(/no leader.*Only broker 4 is eligible/);
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(step);
