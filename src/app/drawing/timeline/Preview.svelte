@@ -17,7 +17,9 @@
     readonly x: number;
     readonly width: number;
   }
-  const { name, index, x, width }: Props = $props();
+  const { name, x, width, ...given }: Props = $props();
+  // The props change with every move of the pointer, and most moves stay within one frame.
+  const index = $derived(given.index);
   const { session, detail, prompts } = getRunContext();
 
   const STAGE = { width: 960, height: 480 };
@@ -62,7 +64,7 @@
   data-testid="timeline-preview"
   aria-hidden="true"
   inert
-  style:translate="clamp(0px, {x}px - 50%, {width}px - 100%)"
+  style:transform="translateX(clamp(0px, {x}px - 50%, {width}px - 100%))"
 >
   {#if shown !== null}
     <div class="picture" style:width="{WIDTH}px" style:aspect-ratio={STAGE.width / STAGE.height}>
@@ -87,7 +89,7 @@
     border-color: var(--wire);
     overflow: clip;
     pointer-events: none;
-    will-change: translate;
+    will-change: transform;
   }
   .picture {
     background: var(--stage);
