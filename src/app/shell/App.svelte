@@ -148,6 +148,7 @@
     const { hash } = router;
     const { run, index, moment } = session;
     const counts = !player.dragging && !savedWork.isLoading;
+    const isMoving = (player.playing && !player.isLive) || player.dragging;
     // A goal is met only when playback has arrived at its frame.
     session.restsAt;
     untrack(() => {
@@ -155,7 +156,7 @@
         if (counts) progress.saw(run, index);
         progress.sawGoals(run, session.position);
       }
-      if (hash !== null) addressBar.write(hash, { hasSlider: run?.kind === 'tryIt' });
+      if (hash !== null) addressBar.write(hash, { hasSlider: run?.kind === 'tryIt', isMoving });
     });
   });
   $effect(() => {

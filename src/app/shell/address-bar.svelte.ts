@@ -6,6 +6,8 @@ const SAME_RUN_DELAY_MS = 120;
 const OTHER_RUN_DELAY_MS = 20;
 /** Longer than the pause between two moves of a slider, the second of which would otherwise wait for the history. */
 const SLIDER_DELAY_MS = 400;
+/** For playback and drags, and longer than most transitions. Chromium loads the page's icon again after each update, which is too costly for every frame. */
+const MOVING_DELAY_MS = 2_000;
 
 /** Keeps the browser's address bar and the router in step. */
 export class AddressBar {
@@ -17,10 +19,11 @@ export class AddressBar {
 
   constructor(private readonly router: Pick<Router, 'hash' | 'follow'>) {}
 
-  write(hash: string, { hasSlider = false } = {}): void {
+  write(hash: string, { hasSlider = false, isMoving = false } = {}): void {
     clearTimeout(this.timer);
     const isSameRun = withoutFrame(hash) === withoutFrame(this.written);
-    const sameRunDelayMs = hasSlider ? SLIDER_DELAY_MS : SAME_RUN_DELAY_MS;
+    const restingDelayMs = hasSlider ? SLIDER_DELAY_MS : SAME_RUN_DELAY_MS;
+    const sameRunDelayMs = isMoving ? MOVING_DELAY_MS : restingDelayMs;
     const before = location.hash;
     this.timer = window.setTimeout(
       () => {
