@@ -1,3 +1,4 @@
+import { untrack } from 'svelte';
 import { JUST_STARTED, nextPaint, PAINT_MAX_MS, STILL_MS, wait } from './pacing';
 import { nearestFrame, type Playable } from './playable';
 
@@ -144,9 +145,8 @@ export class Player {
 
   /** Jumps to a position. A fractional position shows the same picture as playing does there. */
   readonly seek = (frame: number): void => {
-    this.beginMove();
+    this.beginMove({ isPaused: !Number.isInteger(frame) });
     this.options.ontakeover?.();
-    this.isPaused = !Number.isInteger(frame);
     if (this.pressSeeks !== null && this.pressSeeks++ > 0) this.dragging = true;
     void this.playable.seek(frame);
   };
@@ -188,20 +188,23 @@ export class Player {
     if (!Number.isInteger(wanted)) void this.playable.seek(Math.ceil(wanted));
   }
 
-  protected beginMove(): void {
-    this.cancel();
+  protected beginMove({ isPaused = false } = {}): void {
+    this.cancel({ isPaused });
     this.options.onmove?.();
   }
 
-  /** Ends the current move and leaves the position as it is. */
-  protected cancel(): void {
+  /**
+   * Ends the current move and leaves the position as it is. A drag calls this for every paint, so it must not change any state
+   * back and forth, which would make Svelte check most of the page.
+   */
+  protected cancel({ isPaused = false } = {}): void {
     this.request += 1;
     this.generation = this.playable.generation ?? 0;
     this.playing = false;
-    this.isPaused = false;
+    this.isPaused = isPaused;
     this.moving = false;
     this.destination = null;
-    this.steppedTo = [];
+    if (untrack(() => this.steppedTo.length > 0)) this.steppedTo = [];
   }
 
   /** Whether a later move, or a change of frames, has cancelled this move. */

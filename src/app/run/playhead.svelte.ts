@@ -1,8 +1,9 @@
 import { untrack } from 'svelte';
+import { NEWS_MS } from '#engine/stretch';
 import type { FrameData, RunInfo } from '#worker/protocol/index';
 import type { FrameStore } from './frame-store';
 import type { Moment } from './moment';
-import { phaseOf } from './motion';
+import { motionOf, phaseOf, reachedFrame } from './motion';
 import type { RequestState } from './request-state.svelte';
 
 /** How long the playhead must rest after a jump before the neighbouring frames are fetched, in ms. */
@@ -36,6 +37,8 @@ export class Playhead {
   /** The frame at which the playhead rests; null while it is between two frames. */
   restsAt = $state<number | null>(0);
   moment = $state.raw<Moment | null>(null);
+  /** The last frame whose event is in the picture, which a caption may therefore describe. */
+  pictured = $state.raw<FrameData | null>(null);
   private phase = $state(0);
   /** The pending request for a seek's frames. There is only one at a time, because a drag seeks faster than a long run can respond. */
   private loading: Promise<unknown> | null = null;
@@ -60,10 +63,12 @@ export class Playhead {
     this.index = index;
     this.restsAt = position === index ? index : null;
     if (frame === undefined) {
-      this.moment = null;
+      this.moment = this.pictured = null;
       return;
     }
-    this.phase = phaseOf({ before, frame, progress: 1 - (index - position) });
+    const now = { before, frame, progress: 1 - (index - position) };
+    this.phase = phaseOf(now);
+    this.pictured = isInLongWait(now) ? frame : reachedFrame(now);
     const shown = untrack(() => this.moment);
     if (shown?.frame === frame && shown.before === before) return;
     const progress = (): number => 1 - (index - this.position);
@@ -124,4 +129,14 @@ export class Playhead {
     }
     return frameStore.frames.get(index) ?? null;
   }
+}
+
+/** Whether a wait in free play has lasted so long that the caption of the frame before it is out of date. */
+function isInLongWait(moment: Moment): boolean {
+  const { before, frame } = moment;
+  const isState = frame.event.type === 'ClockAdvanced' && frame.summary?.frame === null;
+  const isOwn = frame.staging.use === 'free play';
+  return (
+    isState && isOwn && before !== null && motionOf(moment).nowMs - before.view.nowMs > NEWS_MS
+  );
 }

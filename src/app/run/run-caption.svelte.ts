@@ -1,8 +1,7 @@
 import { NEWS_MS } from '#engine/stretch';
 import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '#worker/protocol/index';
 import type { Discovery } from './discovery.svelte';
-import type { Moment } from './moment';
-import { motionOf, phaseOf, reachedFrame } from './motion';
+import { motionOf, phaseOf } from './motion';
 import { PacedCaption } from './paced-caption.svelte';
 import type { Predictions } from './predictions.svelte';
 import type { RunPlayer } from './run-player.svelte';
@@ -33,8 +32,7 @@ export class RunCaption {
   private readonly pictured: FrameData | null = $derived.by(() => {
     const { moment } = this.session;
     if (moment === null) return null;
-    const isReached = this.player().hasSteppedTo(moment.frame.index) || isInLongWait(moment);
-    return isReached ? moment.frame : reachedFrame(moment);
+    return this.player().hasSteppedTo(moment.frame.index) ? moment.frame : this.session.pictured;
   });
   /** The summary of the pictured frame; null if it has none, or if the user stepped to it and so sees its own event. */
   readonly summary: Summary | null = $derived.by(() => {
@@ -188,14 +186,4 @@ export class RunCaption {
 function narrationOf(step: StepInfo | undefined): Words | null {
   if (step === undefined || step.automatic !== undefined) return null;
   return step.text === null ? null : { text: step.text, step };
-}
-
-/** Whether a wait in free play has lasted so long that the caption of the frame before it is out of date. */
-function isInLongWait(moment: Moment): boolean {
-  const { before, frame } = moment;
-  const isState = frame.event.type === 'ClockAdvanced' && frame.summary?.frame === null;
-  const isOwn = frame.staging.use === 'free play';
-  return (
-    isState && isOwn && before !== null && motionOf(moment).nowMs - before.view.nowMs > NEWS_MS
-  );
 }

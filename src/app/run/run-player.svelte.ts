@@ -170,14 +170,14 @@ export class RunPlayer extends Player {
     else super.stop();
   }
 
-  protected override cancel(): void {
+  protected override cancel(options?: { isPaused?: boolean }): void {
     this.endLivePlayback({ keepsPicture: false });
     this.session.isLive = false;
     this.isLive = false;
     this.hasPausedLive = false;
     this.replaying = false;
     this.pace = 'normal';
-    super.cancel();
+    super.cancel(options);
   }
 
   /** Plays from the current position. At the end, a user's run goes on live instead of starting over. */

@@ -121,6 +121,10 @@ export class Session {
     return this.shown.playhead.restsAt;
   }
 
+  get pictured(): FrameData | null {
+    return this.shown.playhead.pictured;
+  }
+
   get moment(): Moment | null {
     return this.shown.playhead.moment;
   }
