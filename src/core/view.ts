@@ -450,3 +450,17 @@ export function leaderMinIsrOf({
 export function waiterCount({ waiters, unlisted }: ClusterView<unknown>): number {
   return waiters.length + (unlisted?.waiters ?? 0);
 }
+
+/** The followers whose positions limit a leader's high watermark: its maximal ISR, and those that may join it while they keep up. */
+export function countedFollowers(
+  { nowMs, settings }: ClusterView<unknown>,
+  { log }: BrokerView<LogEnd>,
+  own: BrokerInternals,
+): BrokerInternals['followers'] {
+  return own.followers.filter(
+    ({ brokerId, logEndOffset, lastCaughtUpMs }) =>
+      own.maximalIsr.includes(brokerId) ||
+      (own.isrCandidates.includes(brokerId) &&
+        (logEndOffset === log.endOffset || nowMs - lastCaughtUpMs <= settings.replicaLagTimeMaxMs)),
+  );
+}

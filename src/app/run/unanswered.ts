@@ -47,7 +47,7 @@ function disputedAt({ index }: FrameData, questions: readonly QuestionInfo[]): r
 export function hasAskedLoss(frame: FrameData, questions: readonly QuestionInfo[]): boolean {
   const disputed = disputedAt(frame, questions);
   const { lostValues } = frame.cluster ?? frame.produceRequests;
-  return lostValues.some((value) => disputed.includes(value));
+  return [...lostValues, ...frame.lost.values].some((value) => disputed.includes(value));
 }
 
 /** The stage lays a frame out again whenever it is another object, so each frame is changed only once. */
@@ -87,7 +87,7 @@ function asAstray(frame: FrameData, disputed: readonly unknown[]): FrameData {
       ? { ...record, state: 'acknowledged' }
       : record,
   );
-  return { ...frame, produceRequests, view };
+  return withoutLossCount({ ...frame, produceRequests, view });
 }
 
 /** Replaces each record of the simulated producers, or removes it if `change` returns an empty list. */
@@ -114,7 +114,7 @@ function withoutErrors(frame: FrameData, choices: readonly unknown[]) {
   );
   const promises = frame.produceRequests.promises.filter(({ error }) => !isChoice(error));
   const produceRequests = { ...frame.produceRequests, promises };
-  return { ...frame, transition, produceRequests, subject: { ...frame.subject, events } };
+  return { ...frame, isAsked: true as const, transition, produceRequests, subject: { ...frame.subject, events } };
 }
 
 /** Removes what only the simulator knows of the records: which are lost, and which a consumer could read. */
@@ -123,10 +123,20 @@ function withoutFates(frame: FrameData): FrameData {
   const promises = produceRequests.promises.filter(
     ({ status, request }) => status !== 'lost' && !produceRequests.astray.includes(request),
   );
-  return {
+  return withoutLossCount({
     ...frame,
-    areRecordsAsked: true,
     produceRequests: { ...produceRequests, promises },
     view: withRecords(view, (record) => (record.state === 'lost' ? [] : record)),
+  });
+}
+
+function withoutLossCount(frame: FrameData): FrameData {
+  const { produceRequests, cluster } = frame;
+  return {
+    ...frame,
+    hidesLoss: true,
+    lost: { count: 0, values: [], isRange: true },
+    produceRequests: { ...produceRequests, score: { ...produceRequests.score, lost: 0 } },
+    ...(cluster && { cluster: { ...cluster, scoreboard: { ...cluster.scoreboard, lost: 0 } } }),
   };
 }

@@ -5,18 +5,19 @@ import { isReplicaOffline } from '#core/log-dir-view';
 import { lagsOf } from '#core/timeouts';
 import {
   brokerOf,
+  countedFollowers,
   leaderMinIsrOf,
   type BrokerInternals,
   type BrokerView,
   type ClusterView,
+  type LogEnd,
 } from '#core/view';
 import { compare, condition } from '#core/why';
 import { checkOf, decided } from './checks';
-import { countedFollowers } from '../story/key-events';
 import type { Decider, Decision, Term } from './rule';
 
 /** How the high watermark is computed, or why no leader computes it. In MiniKafka, a follower's three conditions. */
-export function decisionInState(view: ClusterView): Decision {
+export function decisionInState(view: ClusterView<LogEnd>): Decision {
   const leader = brokerOf(view, view.partition.leader);
   if (leader === undefined)
     return decided('controller', [checkOf(condition('has no leader', true))], { kind: 'noLeader' });
@@ -29,7 +30,7 @@ export function decisionInState(view: ClusterView): Decision {
 }
 
 /** Why a broker that still acts as the leader is not the leader; null if there is no such broker. */
-export function deposedLeader({ brokers, partition }: ClusterView): Decision | null {
+export function deposedLeader({ brokers, partition }: ClusterView<LogEnd>): Decision | null {
   for (const { brokerId: broker, internals, believes, state } of brokers) {
     if (internals?.role !== 'leader' || broker === partition.leader) continue;
     if (believes === null || state !== 'running') continue;
@@ -51,7 +52,7 @@ export function lowest(decider: Decider, positions: readonly Term[], offset: num
   return { decider, positions: sorted, checks: [], settings: [], verdict: { kind, offset } };
 }
 
-function highWatermarkOf(view: ClusterView, leader: BrokerView, own: BrokerInternals): Decision {
+function highWatermarkOf(view: ClusterView<LogEnd>, leader: BrokerView<LogEnd>, own: BrokerInternals): Decision {
   const { brokerId, log, highWatermark: offset } = leader;
   const minIsr = leaderMinIsrOf(own);
   if (own.strictMinIsr === true && own.isr.length < minIsr) {
@@ -79,7 +80,7 @@ function highWatermarkOf(view: ClusterView, leader: BrokerView, own: BrokerInter
 }
 
 /** The registered leader does not act as one. If it is not running, the controller waits for its session to expire. */
-function absentLeader({ controller, nowMs }: ClusterView, leader: BrokerView): Decision {
+function absentLeader({ controller, nowMs }: ClusterView<LogEnd>, leader: BrokerView<LogEnd>): Decision {
   const { brokerId: broker, state } = leader;
   const endsMs = controller?.brokers.find(({ brokerId }) => brokerId === broker)?.sessionEndsMs;
   if (state !== 'running' && controller?.state === 'running' && typeof endsMs === 'number') {
@@ -96,13 +97,13 @@ function absentLeader({ controller, nowMs }: ClusterView, leader: BrokerView): D
 }
 
 /** The name of the first condition for serving as the leader that a broker fails. */
-export function obstacleOf(broker: BrokerView): string {
+export function obstacleOf(broker: BrokerView<LogEnd>): string {
   if (broker.state !== 'running') return 'the broker is running';
   return isReplicaOffline(broker) ? 'in an online log directory' : 'acts as the leader';
 }
 
 /** MiniKafka's conditions for the follower whose membership a refresh would change, or else for the one that is furthest behind. */
-function threeConditions(view: ClusterView): Decision | null {
+function threeConditions(view: ClusterView<LogEnd>): Decision | null {
   const [first] = view.brokers
     .flatMap(({ brokerId: broker, log }) => {
       const conditions = isrConditionsOf(view, broker);

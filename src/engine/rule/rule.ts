@@ -60,6 +60,7 @@ export type Verdict =
       readonly kind:
         | 'noLeader'
         | 'acknowledges'
+        | 'accepts'
         | 'retries'
         | 'hasQuorum'
         | 'noQuorum'

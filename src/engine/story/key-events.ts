@@ -5,8 +5,7 @@ import type { BrokerId, EndPoint, Ms } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import { isReplicaOffline } from '#core/log-dir-view';
 import { slice } from '#core/vector';
-import {
-  brokerOf,
+import { brokerOf, countedFollowers,
   establishedLeader,
   linkOf,
   type BrokerInternals,
@@ -301,20 +300,6 @@ export function hasStalled(
   return (
     holders.length > 0 &&
     holders.every((id) => view.partition.isr.includes(id) && cannotFetch(view, id, brokerId))
-  );
-}
-
-/** The followers whose positions limit a leader's high watermark: its maximal ISR, and those that may join it while they keep up. */
-export function countedFollowers(
-  { nowMs, settings }: ClusterView,
-  { log }: BrokerView,
-  own: BrokerInternals,
-): BrokerInternals['followers'] {
-  return own.followers.filter(
-    ({ brokerId, logEndOffset, lastCaughtUpMs }) =>
-      own.maximalIsr.includes(brokerId) ||
-      (own.isrCandidates.includes(brokerId) &&
-        (logEndOffset === log.endOffset || nowMs - lastCaughtUpMs <= settings.replicaLagTimeMaxMs)),
   );
 }
 

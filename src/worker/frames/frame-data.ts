@@ -30,6 +30,7 @@ import { frameOnHighlight, subjectOf } from './subject/subject';
 import { shownTransition, wholeClusterOf } from './whole-cluster';
 import { IMPORTANCE } from '#engine/importance';
 import { errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
+import { lostRecordsOf } from './lost-records';
 import { violationsAt } from './violations';
 
 export interface FrameOptions {
@@ -93,6 +94,7 @@ export function frameData(
     windowFrom: from,
     held: heldAt === undefined ? null : { from: heldAt, to: heldAt + columns },
     produceRequests: produceWindow(history.produceRequests, view),
+    lost: lostRecordsOf(view.clients),
     stuckMs: stuckMsAt(history.harms, view.nowMs),
     divergences: history.divergences.flatMap(({ brokers, offset }) =>
       offset === null ? [] : [{ brokers, offset }],

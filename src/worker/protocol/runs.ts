@@ -6,6 +6,7 @@ import type { History } from '#core/history';
 import type { BrokerId, EndPoint, FrameIndex, Ms, Offset, CommandNumber } from '#core/ids';
 import type { ClusterConfig, Explanation } from '#core/model';
 import type { MetGoals } from '#core/sandbox-goal';
+import type { RecordValue } from '#core/log';
 import type { FrameView } from '#core/view';
 import type { GradedQuestion } from '#lessons/grading';
 import type { Source } from '#lessons/scenario';
@@ -410,8 +411,10 @@ export interface FrameData {
   readonly summary: Summary | null;
   /** Set if a lesson asks at this frame what the ISR will be, so that the picture must not give the answer away. */
   readonly isIsrAsked?: true;
-  /** Set by the page while a question about the records is on the screen, so that no card says which can be read. */
-  readonly areRecordsAsked?: true;
+  /** Set by the page while a question is on the screen, so that no card answers it. */
+  readonly isAsked?: true;
+  /** Set by the page while a loss would answer a question. */
+  readonly hidesLoss?: true;
   /** Set if the model's clock moves only on command and never moves in this run, so that the page hides the clock. */
   readonly hidesClock?: true;
   /** The explanation of each invariant violation in the run, as of this frame. */
@@ -425,6 +428,8 @@ export interface FrameData {
    */
   readonly held: { readonly from: Offset; readonly to: Offset } | null;
   readonly produceRequests: ProduceWindow;
+  /** The simulated producers' lost records, with the values of the newest. `isRange` if they were sent one after the other. */
+  readonly lost: { readonly count: number; readonly values: readonly RecordValue[]; readonly isRange: boolean };
   /** The total time for which a consumer of this partition has been stuck. */
   readonly stuckMs: Ms;
   /** For each pair of brokers whose logs diverge, the first offset at which they differ. */

@@ -30,6 +30,8 @@ export interface Staging {
   readonly lessonHighlights: readonly Highlight[];
   /** Whether leader epochs are drawn, each in its colour. A lesson that is not about epochs leaves them out. */
   readonly coloursEpochs: boolean;
+  /** Set if the scenario is about the eligible leader replicas, which the controller's card then lists. */
+  readonly showsElr?: boolean;
   /** Set if the run is a position of a Try it, whose only step is the outcome. */
   readonly isTryIt?: boolean;
 }

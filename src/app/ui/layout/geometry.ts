@@ -69,3 +69,7 @@ export interface Anchor extends Point {
   readonly top?: number;
   readonly bottom?: number;
 }
+
+export function intersects(one: Box, other: Box): boolean {
+  return one.x < rightOf(other) && other.x < rightOf(one) && one.y < bottomOf(other) && other.y < bottomOf(one);
+}

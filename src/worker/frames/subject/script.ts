@@ -159,6 +159,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
       longestLog: keepsStage && track.partitionNames.length === 0 ? longestLog : null,
       lessonHighlights,
       coloursEpochs,
+      showsElr: scenario.internals?.includes('eligibleLeaderReplicas') === true,
     }),
     stepEndingAt: (frame) =>
       frame > lastShared

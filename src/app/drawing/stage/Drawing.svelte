@@ -1,0 +1,58 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Box } from '../../ui/layout/geometry';
+  import type { Mark } from './marks/mark';
+  import Shapes from './Shapes.svelte';
+
+  /** Draws marks as one SVG. The shapes are only for the eye, and `children` has whatever can be used or read aloud. */
+  interface Props {
+    readonly marks: readonly Mark[];
+    readonly viewBox: Box;
+    /** In CSS pixels. */
+    readonly width: number;
+    readonly height: number;
+    readonly description: string;
+    readonly id?: string;
+    readonly isInteractive?: boolean;
+    readonly testId?: string | undefined;
+    readonly children?: Snippet;
+  }
+  const { marks, viewBox, width, height, description, id, isInteractive = false, testId, children }: Props = $props();
+</script>
+
+<svg
+  {id}
+  class="stage"
+  {width}
+  {height}
+  viewBox="{viewBox.x} {viewBox.y} {viewBox.width} {viewBox.height}"
+  role={isInteractive ? 'group' : 'img'}
+  aria-label={description}
+  data-testid={testId}
+>
+  <g aria-hidden="true" pointer-events="none" fill="none" stroke-linecap="round" stroke-linejoin="round">
+    {#each marks as mark (mark.key)}
+      {const { opacity = 1, scale = 1 } = $derived(mark)}
+      <g
+        data-mark={mark.name}
+        data-key={mark.key}
+        transform="translate({mark.x} {mark.y}){scale === 1 ? '' : ` scale(${scale})`}"
+        opacity={opacity === 1 ? undefined : opacity}
+        display={opacity === 0 ? 'none' : undefined}
+      >
+        <Shapes shapes={mark.shapes} />
+      </g>
+    {/each}
+  </g>
+  {@render children?.()}
+</svg>
+
+<style>
+  .stage {
+    display: block;
+    user-select: none;
+    forced-color-adjust: none;
+    /* Text keeps the widths that the artboard expects at any scale. */
+    text-rendering: geometricPrecision;
+  }
+</style>

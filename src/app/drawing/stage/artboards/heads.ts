@@ -1,0 +1,86 @@
+/** A broker's row with its number, name and status. The stage and the cluster view share it. */
+import { thingOf } from '#core/control';
+import t from '#texts/stage';
+import type { Box, Point } from '../../../ui/layout/geometry';
+import { shortenText } from '../../../ui/layout/text';
+import type { Head } from '../content/content';
+import { badge, card, downCard, label, lagRing, outline, pausedSign, pending } from '../marks/brokers';
+import type { ControlPlace, Mark } from '../marks/mark';
+import { fontOf, inkOf, text, widthOf } from '../marks/shapes';
+import type { Artboard } from './artboards';
+import { CONTROL, ORDER, targetOf, type ControlNeeds } from './picture';
+import { BESIDE, type Grid } from './rows';
+
+export interface HeadPlace {
+  readonly box: Box;
+  /** The height of the part of the row that has the head, and its width without controls beside it. */
+  readonly base: number;
+  readonly width: number;
+  readonly controls: Grid['controls'];
+}
+
+/** The middle and the radius of a broker's number. In a low row it sits lower, which leaves room for a crown. */
+export function badgeOf({ box, base }: Pick<HeadPlace, 'box' | 'base'>, { head }: Artboard): Point & { radius: number } {
+  const radius = Math.min(head.radius, base * 0.36);
+  return { x: box.x + head.x, y: box.y + base / 2 + Math.max(0, Math.min(radius * 0.25, 1.9 * radius - base / 2)), radius };
+}
+
+export function headMarks(head: Head, place: HeadPlace, art: Artboard, needs: ControlNeeds | null): readonly Mark[] {
+  const { broker, status, state, lag, zone } = head;
+  const { box, base, width } = place;
+  const { k, small, body, title } = art;
+  const at = (name: string, { x, y }: Point) => ({ key: `${name} ${broker}`, x, y });
+  const own = { ...box, x: 0, y: 0 };
+  const { radius, ...middle } = badgeOf(place, art);
+  const hasControls = needs?.things.includes(thingOf(broker)) === true;
+  const controls = hasControls ? place.controls : null;
+  const { textX: x } = art.head;
+  const room = width - x - 6 * k;
+  const y = base / 2 - (controls === 'below' ? 17 : 0);
+  const name = t().broker(broker);
+  const nameLook = { fill: state === 'down' ? 'ink2' : 'ink', weight: 700, room } as const;
+  const statusLook = { fill: inkOf(status.tone), weight: status.tone === 'plain' ? 500 : 600, room } as const;
+  const zoneRoom = room - widthOf(name, title) - 6 * k;
+  const hasZone = zone !== null && zoneRoom > 1.5 * small;
+  // A low row has one line, which a status takes unless it is the usual one.
+  const isUsual = status.tone === 'plain' && state !== 'down';
+  const lines =
+    base >= title + body + 6 * k
+      ? [
+          text(name, { x, y: y - body * 0.62 }, title, nameLook),
+          text(status.text, { x, y: y + title * 0.58 }, body, statusLook),
+        ]
+      : [text(isUsual ? name : status.text, { x, y }, body, isUsual ? nameLook : statusLook)];
+  if (hasZone && lines[0]?.text === name) {
+    const words = shortenText(zone, { room: zoneRoom, font: fontOf({ size: small, weight: 500 }) });
+    lines.push(text(words, { x: x + widthOf(name, lines[0].size) + 6 * k, y: lines[0].y + 1 }, small, { fill: 'ink2', weight: 500 }));
+  }
+  const { side, gap } = CONTROL;
+  const headBox = { x: 0, y: 0, width, height: base };
+  const boxes = {
+    below: { x, y: y + 23, width: 3 * side + 2 * gap, height: side },
+    beside: { x: width - 4, y: y - side / 2, width: BESIDE - gap, height: side },
+  };
+  const control: ControlPlace = { key: thingOf(broker), box: controls === null ? headBox : boxes[controls], isFree: controls !== null };
+  return [
+    (state === 'down' ? downCard : card)(art, at('row', box), { box: own }),
+    ...(head.outline === null ? [] : [head.outline === 'pending' ? pending(art, at('outline', box), { box: own }) : outline(art, at('outline', box), { box: own, tone: head.outline })]),
+    badge(art, at('badge', middle), { broker, radius: lag === null ? radius : radius * 0.82, isDown: state === 'down' }),
+    ...(lag === null ? [] : [lagRing(art, at('lag', middle), { radius: radius * 1.06, share: lag })]),
+    ...(state === 'paused' ? [pausedSign(art, at('paused', { x: middle.x + radius * 0.95, y: middle.y + radius * 0.75 }), radius * 0.48)] : []),
+    label(
+      art,
+      {
+        ...at('head', box),
+        target: targetOf(head, headBox, { testId: `broker-${broker}`, order: ORDER.broker, group: `broker ${broker}` }),
+        ...(hasControls && { control }),
+      },
+      room > 4 * small ? lines : [],
+    ),
+  ];
+}
+
+/** The position and the size of a crown on a broker's number. */
+export function crownOn({ x, y, radius }: ReturnType<typeof badgeOf>): [Point, number] {
+  return [{ x, y: y - radius * 1.3 }, radius * 1.45];
+}

@@ -1,0 +1,125 @@
+/** Shares the rows' height among the brokers. A leader's row is taller by its bars, and a tag gets a wider gap. */
+import { sum } from 'd3';
+import type { Offset } from '#core/ids';
+import { bottomOf, boxAt, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
+import type { Content, Row } from '../content/content';
+import type { Artboard, Density } from './artboards';
+import { CONTROL, type ControlNeeds, type Enclosure } from './picture';
+
+export interface PlacedRow extends Row {
+  readonly box: Box;
+  /** The middle of the track, and the height of the part of the row that has it. */
+  readonly y: number;
+  readonly base: number;
+  /** The y of the bar for each other broker; empty if the row has no room for bars. */
+  readonly barYs: ReadonlyMap<number, number>;
+  /** The y of the row's tag or flag. */
+  readonly tagY: number;
+}
+
+/** The rows and the columns of one keyframe. */
+export interface Grid {
+  readonly art: Artboard;
+  readonly density: Density;
+  readonly rows: readonly PlacedRow[];
+  readonly enclosures: readonly Enclosure[];
+  readonly left: number;
+  readonly right: number;
+  /** Where a broker's controls are: under its status, between that and the track, or nowhere until a tap. */
+  readonly controls: 'below' | 'beside' | null;
+  readonly pitch: number;
+  readonly record: { readonly width: number; readonly height: number };
+  /** The x of the gap before an offset's slot, and of the slot's middle. Both stay within the track. */
+  edgeX(offset: Offset): number;
+  slotX(offset: Offset): number;
+}
+
+export function densityOf({ densities }: Artboard, brokers: number): Density {
+  return densities[brokers <= 3 ? 0 : brokers === 4 ? 1 : 2];
+}
+
+export function controlsPlace(art: Artboard, brokers: number, needs: ControlNeeds | null): Grid['controls'] {
+  if (needs === null || art.isRoomy !== true || needs.isForFinger) return null;
+  if (!needs.things.some((thing) => thing.startsWith('broker'))) return null;
+  // Only the wide artboard has three lines in a row.
+  if (brokers <= 3 && art.rows.height >= 440) return 'below';
+  return needs.isInvitation ? null : 'beside';
+}
+
+/** The width that controls beside the status take from the track. */
+export const BESIDE = 2 * (CONTROL.side + CONTROL.gap);
+
+export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | null): Grid {
+  const { rows, window } = content;
+  const { k, cards } = art;
+  const density = densityOf(art, rows.length);
+  const { pad, tag, bar } = density;
+  // Where the controller's card lies under the rows, a run without one has its room.
+  const spare = cards !== null && content.controller === null && art.request.x === null ? bottomOf(cards.controller) - pad : 0;
+  const room = { ...art.rows, height: Math.max(art.rows.height, spare - art.rows.y) };
+  const deposed = density.hasTwoLeaders ? rows.find(({ crown }) => crown === 'deposed') : undefined;
+  const hasBars = (row: Row): boolean => bar > 0 && (row === deposed || (row.crown !== null && row.crown !== 'deposed'));
+  const gaps = rows.map((row, at) => {
+    const above = rows[at - 1];
+    if (above === undefined) return 0;
+    const hasTag = tag > 0 && !density.tagsOnTop && (hasBars(row) || (row.inIsr && !above.inIsr));
+    if (hasTag) return tag + 5 * k + (above.inIsr && !row.inIsr ? pad : 0);
+    return row.inIsr === above.inIsr ? density.gap : 2 * pad + 4 * k;
+  });
+  const extras = rows.map((row) => (hasBars(row) && rows.length > 1 ? (rows.length - 1) * bar + 6 * k : 0));
+  const fixed = sum(gaps) + sum(extras);
+  const base = Math.min(art.tallestRow, (room.height - fixed) / rows.length);
+  const controls = controlsPlace(art, rows.length, needs);
+  const taken = controls === 'beside' ? BESIDE : 0;
+  const pitch = (art.track.width - taken) / window.slots;
+  const height = Math.min(art.track.width / art.track.slots - 8 * k, 54, base * 0.86 - 6 * k);
+  const start = room.y + (room.height - fixed - base * rows.length) / 2;
+  let top = start;
+  const placed = rows.map((row, at): PlacedRow => {
+    const box = { ...room, y: top + (gaps[at] ?? 0), height: base + (extras[at] ?? 0) };
+    top = bottomOf(box);
+    const y = box.y + base / 2;
+    const firstBar = (y + height / 2 + 5 * k + top - (rows.length - 1) * bar) / 2;
+    const others = hasBars(row) ? rows.filter((other) => other !== row) : [];
+    const barYs = new Map(others.map(({ broker }, place) => [broker, firstBar + (place + 0.5) * bar]));
+    return { ...row, box, y, base, barYs, tagY: (density.tagsOnTop ? start : box.y) - tag / 2 - k };
+  });
+  const x = room.x + art.track.x + taken;
+  const { first, slots } = window;
+  return {
+    art,
+    density,
+    rows: placed,
+    enclosures: enclosuresOf(placed, pad, k),
+    left: room.x,
+    right: rightOf(room),
+    controls,
+    pitch,
+    record: { width: Math.min(pitch - 8 * k, Math.max(height * 2.2, 96 * k)), height },
+    edgeX: (offset) => x + clamp(offset - first, { min: 0, max: slots }) * pitch,
+    slotX: (offset) => x + (clamp(offset - first, { min: 0, max: slots - 1 }) + 0.5) * pitch,
+  };
+}
+
+/** Members that are not adjacent get separate enclosures. */
+function enclosuresOf(rows: readonly PlacedRow[], pad: number, k: number): readonly Enclosure[] {
+  const runs: PlacedRow[][] = [];
+  for (const [at, row] of rows.entries())
+    if (row.inIsr && rows[at - 1]?.inIsr === true) runs.at(-1)?.push(row);
+    else if (row.inIsr) runs.push([row]);
+  return runs.flatMap((run) =>
+    run.slice(0, 1).map(({ box, base }) => ({
+      members: run.map(({ broker }) => broker),
+      box: { x: box.x - pad, y: box.y - pad, width: box.width + 2 * pad, height: bottomOf(run.at(-1)?.box ?? box) - box.y + 2 * pad },
+      radius: Math.min(17 * k, base * 0.36) + pad,
+    })),
+  );
+}
+
+export function rowOf({ rows }: Grid, broker: unknown): PlacedRow | undefined {
+  return rows.find((row) => row.broker === broker);
+}
+
+export function slotBox(grid: Grid, { y }: PlacedRow, offset: Offset): Box {
+  return boxAt({ x: grid.slotX(offset), y }, grid.record);
+}

@@ -1,0 +1,137 @@
+/** The wires, and the one sign that each link has. */
+import { linkControlId } from '#core/control';
+import type { EndPoint } from '#core/ids';
+import type { CardName } from '#worker/protocol/index';
+import { bottomOf, rightOf, square, type Box, type Point } from '../../../ui/layout/geometry';
+import type { Content, Link } from '../content/content';
+import type { Mark } from '../marks/mark';
+import { heartbeat, innerWire, oneWay, port, session, SIGNS, wire } from '../marks/network';
+import { ORIGIN } from '../marks/shapes';
+import type { Artboard } from './artboards';
+import { ORDER, targetOf, type ControlNeeds } from './picture';
+import { rowOf, type Grid, type PlacedRow } from './rows';
+
+export type CardBoxes = Readonly<Partial<Record<CardName, Box>>>;
+type Client = 'producer' | 'consumer';
+
+/** From a client's card to a row: a bracket along the bus. */
+export function clientWire(role: Client, row: PlacedRow, { art, left, rows }: Grid, cards: CardBoxes): readonly [Point, Point, Point, Point, Point] {
+  const { busX, k } = art;
+  const box = cards[role] ?? art.cards?.[role] ?? { ...ORIGIN, ...square(0) };
+  const y = role === 'producer' ? row.y : Math.max(row.y, Math.min(bottomOf(row.box) - 14 * k, row.y + 76 * k));
+  const end = [{ x: busX, y }, { x: left, y }] as const;
+  if (box.x > busX) {
+    // The cards stand side by side above the rows, and the consumer's wire passes under the producer's card.
+    const [x, below] = [box.x + 12, bottomOf(box) + 3];
+    const start = role === 'producer' ? { x: box.x, y: box.y + box.height / 2 } : { x, y: below - 3 };
+    return role === 'producer' ? [start, start, { x: busX, y: start.y }, ...end] : [start, { x, y: below }, { x: busX, y: below }, ...end];
+  }
+  // The first row's wire is straight if the card reaches that far.
+  const level = role === 'producer' ? Math.min(rows[0]?.y ?? 0, bottomOf(box) - 14 * k) : box.y + box.height / 2;
+  const start = { x: rightOf(box), y: level };
+  return [start, start, { x: busX, y: level }, ...end];
+}
+
+/** The y of a row's wire to the controller. The last one stays above a request that rests in front of the controller. */
+export function stubY({ y, box }: PlacedRow, { request, k }: Artboard): number {
+  return request.x === null ? y : Math.max(box.y + 4 * k, Math.min(y, request.rest.y - request.height / 2 - 14 * k));
+}
+
+export function signRadius({ art, rows }: Grid): number {
+  return Math.min(Math.max(9, 13 * art.k), (rows[0]?.base ?? 0) / 2 + 1);
+}
+
+/** The x of the lane in which a follower's wire passes the other rows. The wire of a nearer row lies further in. */
+export function laneX(follower: PlacedRow, source: PlacedRow, { art, left, rows }: Grid): number {
+  const { laneX: x, laneWidth } = art.gutter;
+  const distance = Math.abs(rows.indexOf(follower) - rows.indexOf(source));
+  return left + x + (laneWidth * (distance - 1)) / Math.max(1.4, rows.length - 2);
+}
+
+interface Laid {
+  readonly wires: readonly (readonly Point[])[];
+  readonly sign: Point;
+  /** The direction from the sign towards the link's broker, in degrees clockwise from the right. */
+  readonly angle: number;
+}
+
+function layOut({ broker, peer, isFetched }: Link, content: Content, grid: Grid, cards: CardBoxes): Laid | null {
+  const { art, left, right } = grid;
+  const row = rowOf(grid, broker);
+  if (row === undefined) return null;
+  if (peer === 'controller') {
+    const sign = { x: art.railX, y: stubY(row, art) };
+    return { wires: [[{ x: right, y: sign.y }, sign]], sign, angle: 180 };
+  }
+  if (peer === 'client') {
+    const roles = (['producer', 'consumer'] as const).filter(
+      (role) => content[role]?.wiredTo.includes(broker) === true || content.requests.some(({ client, receiver }) => client === role && receiver === broker),
+    );
+    const wires = roles.map((role) => clientWire(role, row, grid, cards));
+    const sign = wires[0]?.[4] ?? { x: left, y: row.y };
+    return { wires: wires.length > 0 ? wires : [[{ x: art.busX, y: row.y }, sign]], sign, angle: 0 };
+  }
+  const other = rowOf(grid, peer);
+  if (other === undefined) return null;
+  // The wire of a fetch is drawn with the fetch.
+  if (isFetched) return { wires: [], sign: { x: left + art.gutter.signX, y: row.y }, angle: 180 };
+  const isBelow = other.y > row.y;
+  const next = grid.rows[grid.rows.indexOf(row) + (isBelow ? 1 : -1)] ?? other;
+  const edges = (to: PlacedRow) => (isBelow ? [bottomOf(row.box), to.box.y] : [row.box.y, bottomOf(to.box)]);
+  const [from = 0, to = 0] = edges(next);
+  const x = right - 6 * art.k;
+  const reach = (isBelow ? 12 : -12) * art.k;
+  const wires = [edges(other).map((y, end) => ({ x, y: y + (end === 0 ? -reach : reach) }))];
+  return { wires, sign: { x, y: (from + to) / 2 }, angle: isBelow ? 270 : 90 };
+}
+
+export function linkSign(link: Link, laid: Laid, given: { art: Artboard; radius: number; needs: ControlNeeds | null }): readonly Mark[] {
+  const { art, radius, needs } = given;
+  const { broker, peer, state, worksTowards } = link;
+  const { sign, angle } = laid;
+  const key = linkControlId(broker, peer);
+  const isControl = needs?.hasLinks === true;
+  const wire = (laid.wires[0] ?? []).map(({ x, y }) => ({ x: x - sign.x, y: y - sign.y }));
+  const selectable = { selection: { kind: 'link', from: broker, to: peer }, description: link.description } as const;
+  const at = { key, ...sign, target: targetOf(selectable, square(2 * radius), { testId: `link-${state}`, order: ORDER.link, link: { ...link, wire } }) };
+  if (worksTowards !== null) return [oneWay(art, at, { radius, angle: angle + (worksTowards === broker ? 0 : 180), isCut: state === 'cut' })];
+  if (state === 'open' && link.showsHeartbeat) return [heartbeat(art, at, radius)];
+  return state !== 'open' || isControl ? [SIGNS[state](art, at, radius)] : [];
+}
+
+/** `fetchWires` are the wires of the followers' fetches, by follower. */
+export function wireMarks(
+  content: Content,
+  grid: Grid,
+  given: { cards: CardBoxes; needs: ControlNeeds | null; fetchWires: ReadonlyMap<number, readonly Point[]> },
+): { marks: readonly Mark[]; signOf: (ends: readonly EndPoint[]) => Point | undefined } {
+  const { art, rows } = grid;
+  const { cards, needs, fetchWires } = given;
+  const radius = signRadius(grid);
+  const signs = new Map<string, Point>();
+  const marks: Mark[] = [];
+  const [first] = rows;
+  if (cards.controller && first) {
+    const points = [stubY(first, art), cards.controller.y].map((y) => ({ x: art.railX, y }));
+    marks.push(wire(art, { key: 'rail', ...ORIGIN }, { points, state: 'open', isIdle: content.controller?.isDown === true }));
+  }
+  for (const link of content.links) {
+    const { broker, peer, state, isIdle, silence } = link;
+    const laid = layOut(link, content, grid, cards);
+    if (laid === null) continue;
+    const key = linkControlId(broker, peer);
+    const isBusy = content.requests.some(({ card, requester, receiver }) => card !== null && [requester, receiver].includes(broker) && peer === 'controller');
+    for (const [at, points] of laid.wires.entries()) {
+      marks.push((typeof peer === 'number' ? innerWire : wire)(art, { key: `${key} wire ${at}`, ...ORIGIN }, { points, state, isIdle, busy: isBusy ? 'ink' : undefined }));
+      const end = points.at(-1);
+      if (typeof peer !== 'number' && end) marks.push(port(art, { key: `${key} port ${at}`, ...end }, null));
+    }
+    if (silence !== null) marks.push(session(art, { key: `${key} session`, ...laid.sign }, { radius: radius + 3 * art.k, share: silence }));
+    // Faults of several links can have one place. The first has the sign, until a click restores it.
+    const isTaken = [...signs.values()].some(({ x, y }) => x === laid.sign.x && y === laid.sign.y);
+    const own = link.isFetched ? { ...laid, wires: [fetchWires.get(broker) ?? []] } : laid;
+    if (!isTaken) marks.push(...linkSign(link, own, { art, radius, needs }));
+    signs.set(key, laid.sign);
+  }
+  return { marks, signOf: ([one = 'client', other = 'client']) => signs.get(linkControlId(one, other)) };
+}

@@ -1,0 +1,151 @@
+/** Turns a keyframe of the cluster view into content: brokers are rows, and partitions are columns. */
+import type { ClientExperience } from '#core/client-experience';
+import type { BrokerId } from '#core/ids';
+import { splitPartitionName } from '#core/partition-name';
+import { silencesOf } from '#core/timeouts';
+import { paragraph } from '#i18n/words';
+import cards from '#texts/cards';
+import t from '#texts/cluster';
+import type { FrameData, PartitionSummary, ReplicaSummary } from '#worker/protocol/index';
+import { flightsWith, type Keyframe } from '../motion/keyframe';
+import { withAllClients } from './all-clients';
+import { pointedAt, type Attention } from './attention';
+import type { CardLine, Head, ListCard, RecordLook, Surroundings, Tone, Words } from './content';
+import { absenceOf } from './controller';
+import { describeControllerState } from './describe';
+import { describeClusterBroker, describePartition, describeReplica, roleText } from './describe-cluster';
+import { flightsOf } from './flights';
+import { faultyLinksOf } from './links';
+import { clientCards, pointedCard } from './partition';
+import { ruleCardOf } from './rule-card';
+import { headOf } from './status';
+
+export interface ClusterContent extends Surroundings {
+  readonly heads: readonly Head[];
+  readonly columns: readonly Column[];
+}
+
+export interface Column {
+  readonly name: string;
+  readonly number: string;
+  /** What a client experiences, in words and as a sign for a narrow column. */
+  readonly state: Words & { readonly sign: string };
+  readonly leader: BrokerId | null;
+  readonly isSubject: boolean;
+  readonly tiles: readonly Tile[];
+  readonly description: string;
+}
+
+export interface Tile {
+  readonly broker: BrokerId;
+  readonly role: ReplicaSummary['role'];
+  readonly label: string;
+  readonly inIsr: boolean;
+  /** The log directory that holds the replica, on a broker with two. */
+  readonly disk: number | null;
+  readonly records: readonly (RecordLook & { readonly offset: number })[];
+  readonly description: string;
+}
+
+const STATES: Readonly<Record<ClientExperience, { sign: string; tone: Tone }>> = {
+  healthy: { sign: '✓', tone: 'ok' },
+  underReplicated: { sign: '!', tone: 'warn' },
+  writesWait: { sign: '…', tone: 'warn' },
+  followerDown: { sign: '?', tone: 'warn' },
+  rejectsWrites: { sign: '!!', tone: 'bad' },
+  leaderUnreachable: { sign: '✗', tone: 'bad' },
+  leaderDown: { sign: '✗', tone: 'bad' },
+  offline: { sign: '✗', tone: 'bad' },
+};
+
+export function clusterContentOf(keyframe: Keyframe, attention: Attention = {}): ClusterContent {
+  const frame = withAllClients(keyframe.frame);
+  const { view, cluster } = frame;
+  const { partitions = [], changed = [] } = cluster ?? {};
+  const { selected = null } = attention;
+  const isPointing = pointedAt(keyframe, attention).length > 0 && changed.length <= 2;
+  const { producer, consumer } = clientCards(frame, attention);
+  const { consumers = [], otherConsumers = [] } = view.clients ?? {};
+  const rule = ruleCardOf({ ...keyframe, isStop: false }, attention);
+  const ruled = partitions[frame.rule.partition]?.name;
+  return {
+    heads: view.brokers.map((broker) => {
+      const head = headOf(frame, broker);
+      const silence = silencesOf(view).find(({ brokerId }) => brokerId === broker.brokerId);
+      const notes = head.status.tone === 'plain' ? [] : [head.status.text];
+      return {
+        ...head,
+        lag: silence === undefined ? null : silence.elapsedMs / silence.limitMs,
+        outline: null,
+        description: describeClusterBroker(broker, { view, partitions, notes }),
+      };
+    }),
+    columns: partitions.map((partition, index) => ({
+      name: partition.name,
+      number: `${splitPartitionName(partition.name)?.partition ?? index}`,
+      state: { text: t()[partition.experience], ...STATES[partition.experience] },
+      leader: partition.leader,
+      isSubject: isPointing && changed.includes(index),
+      tiles: tilesOf(frame, partition, index),
+      description: describePartition(partition),
+    })),
+    producer,
+    consumer: consumers.length + otherConsumers.length > 0 ? consumer : null,
+    controller: controllerCard(frame, partitions),
+    rule: rule && { ...rule, who: ruled === undefined ? rule.who : cards().field(ruled, rule.who) },
+    links: faultyLinksOf(frame),
+    requests: flightsOf(frame, flightsWith(keyframe, selected), selected).requests,
+    pointsAt: pointedCard(keyframe, attention),
+  };
+}
+
+function tilesOf({ view, staging, hidesLoss }: FrameData, partition: PartitionSummary, index: number): readonly Tile[] {
+  const lost = (view.clients?.producers ?? []).flatMap(({ records }) =>
+    records.flatMap((each) => (each.partition === index && each.state === 'lost' ? [each.value] : [])),
+  );
+  if (hidesLoss !== true) lost.push(...partition.produceRequests.lostValues);
+  const namesPreferred = staging.lessonHighlights.includes('replicaList');
+  return partition.replicas.map((replica, place) => {
+    const { brokerId, role, logDir = null, records, highWatermark } = replica;
+    return {
+      broker: brokerId,
+      role,
+      label: roleText(role, namesPreferred && place === 0),
+      inIsr: partition.isr.includes(brokerId),
+      disk: logDir,
+      records: records.map(({ offset, value, leaderEpoch }) => ({
+        offset,
+        value: value ?? 'null',
+        epoch: staging.coloursEpochs ? leaderEpoch : 0,
+        state: role !== 'leader' && lost.includes(value) ? 'lost' : offset < highWatermark ? 'committed' : 'uncommitted',
+      })),
+      description: describeReplica(replica, place === 0),
+    };
+  });
+}
+
+/** The controller counts the partitions by what it has registered, which can be a whole session timeout out of date. */
+function controllerCard({ view }: FrameData, partitions: readonly PartitionSummary[]): ListCard {
+  const count = (test: (partition: PartitionSummary) => boolean): string => `${partitions.filter(test).length}`;
+  const absence = absenceOf(view);
+  const all: Omit<CardLine, 'order'>[] = [
+    ...(absence === null ? [] : [{ ...absence, chip: '✗' }]),
+    { chip: count(({ health }) => health === 'offline'), text: t().offline, tone: 'bad' },
+    { chip: count(({ health }) => health === 'belowMinIsr'), text: t().belowMinIsr, tone: 'bad' },
+    { chip: count(({ isUnderReplicated }) => isUnderReplicated), text: t().underReplicated, tone: 'warn' },
+    { chip: count(({ health }) => health === 'healthy'), text: t().healthy, tone: 'ok' },
+  ];
+  const lines = all.filter(({ chip }) => chip !== '0').map((line, order) => ({ ...line, order }));
+  return {
+    title: cards().controller,
+    subtitle: '',
+    isDown: view.controller?.state === 'crashed',
+    lines,
+    wiredTo: [],
+    selection: { kind: 'controller' },
+    description: paragraph([
+      describeControllerState(view),
+      ...lines.slice(absence === null ? 0 : 1).map(({ chip, text }) => t().counted(text, chip)),
+    ]),
+  };
+}

@@ -1,0 +1,153 @@
+/** The rule card: who decides, the values that decide, and the verdict. */
+import { endsOf, type Flight } from '#core/flight';
+import { ISR_CONDITIONS } from '#core/isr-conditions';
+import type { Highlight } from '#core/subject';
+import type { Operator } from '#core/why';
+import { checkOf, decided } from '#engine/rule/checks';
+import type { Check, Decision, Relation, Verdict } from '#engine/rule/rule';
+import { deciderText, labelText, valueTexts, verdictText } from '#engine/rule/words';
+import { grouped } from '#i18n/words';
+import conditions from '#texts/conditions';
+import t from '#texts/rule-card';
+import type { FrameData } from '#worker/protocol/index';
+import type { Keyframe } from '../motion/keyframe';
+import { isIntroduced, pointedAt, type Attention } from './attention';
+import type { RuleCard, Term, Tone, Words } from './content';
+import { factsOf } from './facts';
+
+const SIGNS: Readonly<Record<Operator, string>> = { '<': '<', '<=': '≤', '=': '=', '!=': '≠', '>=': '≥', '>': '>' };
+
+/** Each verdict's colour, and what a lesson must have introduced before the card can state it. */
+const VERDICTS: Readonly<Record<Verdict['kind'], readonly [Tone, Highlight?]>> = {
+  highWatermark: ['plain', 'highWatermark'],
+  stays: ['warn', 'highWatermark'],
+  notRecomputed: ['plain', 'highWatermark'],
+  proposesRemoval: ['warn', 'isr'],
+  proposesAddition: ['ok', 'isr'],
+  removes: ['warn', 'isr'],
+  adds: ['ok', 'isr'],
+  qualifies: ['plain', 'isr'],
+  doesNotQualify: ['warn', 'isr'],
+  assigns: ['plain'],
+  elects: ['plain'],
+  keepsLeader: ['warn', 'heartbeats'],
+  noLeader: ['bad'],
+  notServing: ['bad', 'highWatermark'],
+  deposed: ['warn'],
+  stepsDown: ['plain'],
+  halts: ['bad'],
+  truncates: ['bad', 'truncation'],
+  restartsLog: ['warn'],
+  lost: ['bad'],
+  copies: ['bad'],
+  reads: ['plain', 'highWatermark'],
+  acknowledges: ['ok', 'highWatermark'],
+  accepts: ['ok'],
+  retries: ['warn', 'logEndOffset'],
+  rejects: ['bad'],
+  fails: ['bad', 'logEndOffset'],
+  hasQuorum: ['ok'],
+  noQuorum: ['bad'],
+  resetsPosition: ['warn'],
+};
+
+export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard | null {
+  const { frame, flights, evaluated } = keyframe;
+  const checked = flights.find((flight) => isBeingChecked(flight, frame));
+  const decision = (checked && decisionOn(checked)) ?? frame.rule;
+  const isNews = checked !== undefined || frame.rule.frame !== null;
+  const facts =
+    attention.wording?.facts(frame) ?? (isNews ? [] : factsOf(frame, pointedAt(keyframe, attention)));
+  if (facts.length > 0) return factCard(facts);
+  const { kind } = decision.verdict;
+  if (!canState(frame, decision) || (kind === 'lost' && frame.hidesLoss === true)) return null;
+  const known = frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);
+  const isOpen = frame.isAsked === true || checked?.state === 'checking' || known < decision.checks.length;
+  return {
+    ...valuesOf(decision, { known, isOpen }),
+    setting: isIntroduced(frame, 'logEndOffset') ? (decision.settings.at(-1) ?? '') : '',
+    // That the leader waits or proposes would be an answer too.
+    who: isOpen ? t().whatFollows : deciderText(decision),
+    verdict: isOpen ? '?' : verdictText(decision.verdict),
+    tone: isOpen ? 'plain' : VERDICTS[kind][0],
+  };
+}
+
+export function factCard(lines: RuleCard['lines']): RuleCard {
+  return { terms: [], sign: null, lines, setting: '', who: '', verdict: null, tone: 'plain' };
+}
+
+function canState(frame: FrameData, { verdict, checks }: Decision): boolean {
+  const needs = [VERDICTS[verdict.kind][1], ...checks.map(needOf)];
+  const comparesEpochs = checks.some((check) => 'left' in check && check.left.unit === 'leaderEpoch');
+  return (
+    needs.every((highlight) => highlight === undefined || isIntroduced(frame, highlight)) &&
+    (!comparesEpochs || frame.staging.coloursEpochs)
+  );
+}
+
+function needOf(check: Check): Highlight | undefined {
+  return 'right' in check && check.right.name === 'min.insync.replicas' ? 'minIsr' : undefined;
+}
+
+/** A rejection is shown until its response has left. An accepted request is routine, unless it asks the controller. */
+function isBeingChecked({ check, state, progress, message }: Flight, frame: FrameData): boolean {
+  if (check === null || !(state.startsWith('check') || (state === 'moving' && progress < 1))) return false;
+  if (check.error !== null) return frame.isAsked !== true;
+  return state.startsWith('check') && frame.staging.coloursEpochs && endsOf(message).receiver === 'controller';
+}
+
+function decisionOn({ check, message }: Flight): Decision | null {
+  const { receiver } = endsOf(message);
+  if (!check?.comparison || receiver === 'client') return null;
+  const { comparison, error } = check;
+  return decided(receiver, [checkOf(comparison)], error === null ? { kind: 'accepts' } : { kind: 'rejects', error });
+}
+
+/** `known` is how many of MiniKafka's conditions have been evaluated. */
+function valuesOf(
+  { positions, checks, decider, verdict }: Decision,
+  { known, isOpen }: { known: number; isOpen: boolean },
+): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
+  const [only, second] = checks;
+  if (only !== undefined && second === undefined && 'left' in only)
+    return { terms: termsOf(only), sign: SIGNS[only.operator], lines: [] };
+  const values = positions.map(({ value }) => value ?? -1);
+  const [lowest, highest] = [Math.min(...values), Math.max(...values)];
+  const areConditions = decider === 'cluster' && checks.length === ISR_CONDITIONS.length && verdict.kind !== 'lost';
+  return {
+    sign: null,
+    terms: positions.map((term) => ({
+      text: term.value === null ? '?' : grouped(term.value),
+      tone: !isOpen && lowest < highest && (term.value ?? -1) === lowest ? 'warn' : 'plain',
+      label: labelText(term),
+      broker: term.broker,
+      isEpoch: false,
+    })),
+    lines: checks.map((check, at) =>
+      lineOf(check, areConditions ? ISR_CONDITIONS[at] : undefined, at < known),
+    ),
+  };
+}
+
+function termsOf(relation: Relation): readonly Term[] {
+  const texts = valueTexts(relation);
+  return [relation.left, relation.right].map((term, at) => ({
+    text: texts[at] ?? '',
+    tone: 'plain',
+    label: labelText(term),
+    isEpoch: term.unit === 'leaderEpoch' && term.value !== null,
+  }));
+}
+
+function lineOf(check: Check, condition: (typeof ISR_CONDITIONS)[number] | undefined, isKnown: boolean): Words {
+  const sign = check.isMet ? '✓' : '✗';
+  if (!('left' in check)) return { text: `${sign} ${labelText(check)}`, tone: 'plain' };
+  const [left, right] = valueTexts(check);
+  const numbers = `${left} ${isKnown ? SIGNS[check.operator] : '?'} ${right}`;
+  if (condition === undefined) return { text: `${labelText(check.left)} ${numbers}`, tone: 'plain' };
+  return {
+    text: `${isKnown ? sign : '·'} ${conditions()[condition]}: ${numbers}`,
+    tone: isKnown ? (check.isMet ? 'ok' : 'bad') : 'plain',
+  };
+}
