@@ -27,6 +27,8 @@ test('with one screen, a what-if ends on its causes, and no way out leaves it on
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('lead')).toHaveText('What if broker 4 crashes?');
   await page.keyboard.press('End');
+  await expect(currentStep(page)).toHaveText('Outcome');
+  await page.keyboard.press('PageDown');
   await expect(page.getByTestId('slide')).toContainText(/no leader.*Only broker 4 is eligible/);
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(step);
@@ -104,9 +106,13 @@ test('the audience decides, and either window scrubs and replays the consequence
   const [own, other] = [presenter.getByRole('slider'), page.getByRole('slider')];
   await simulator.idle();
   const rested = (await other.getAttribute('aria-valuenow')) ?? '';
-  await own.click({ position: { x: 30, y: 12 } });
+  await own.click();
   await expect(other).not.toHaveAttribute('aria-valuenow', rested);
+  // The first chapter ends here.
+  await other.click({ position: { x: 30, y: 12 } });
+  await expect(own).toHaveAttribute('aria-valuenow', rested);
   await page.keyboard.press('r');
+  await simulator.idle();
   await expect(own).toHaveAttribute('aria-valuenow', rested);
   await presenter.keyboard.press('ArrowRight');
   await expect(audienceCaption(page)).toContainText('The shop hears');
