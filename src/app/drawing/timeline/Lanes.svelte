@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Highlight } from '#core/subject';
+  import { lastUpTo } from '#engine/last-up-to';
   import type { Lane } from '#worker/protocol/index';
   import { textWidth } from '../../ui/layout/text';
   import { laneLook } from './lane-look';
@@ -21,10 +22,16 @@
   const PADDING = 14;
 
   function barsOf({ periods }: Lane) {
-    return periods.flatMap((period, at) => {
+    // A long run has thousands of periods, of which only a few are in view.
+    const lastAt = (x: number) => lastUpTo(periods, x, ({ from }) => xOf(from));
+    const first = Math.max(0, lastAt(-1));
+    return periods.slice(first, lastAt(width) + 1).flatMap((period, at) => {
       const { from } = period;
       const left = Math.max(0, xOf(from));
-      const right = Math.min(width, xOf(Math.min(periods[at + 1]?.from ?? shownTo, shownTo)));
+      const right = Math.min(
+        width,
+        xOf(Math.min(periods[first + at + 1]?.from ?? shownTo, shownTo)),
+      );
       const look = from > shownTo || right < left ? null : laneLook(period, withheld);
       if (look === null) return [];
       const label = look.words.find((each) => textWidth(each, FONT) + PADDING <= right - left);
