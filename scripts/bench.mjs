@@ -174,7 +174,8 @@ async function run(builds) {
     const only = new Figures(context, await Sampler.open(context, size), builds, size);
     await only.installOffline();
     await only.draggingLessons();
-    console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
+    if (isComparison) console.log(comparisonReport(only, builds));
+    else console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
     return;
   }
   if (options.try || options.controls) {

@@ -180,7 +180,8 @@ export class Figures {
       await this.importRun(file),
       { rounds: 6, baselinesPerRound: 7 },
       async (page, key, round) => {
-        if (round === 0) await act(page, 'pressKey', '', 'End');
+        // The timeline shows one page of a long run, and the fault is on the first.
+        if (round === 0) await act(page, 'pressKey', '', 'ArrowRight');
         await act(page, 'dragFault', key, {
           pixels: 100 * (round + 1),
           moves: 2 * this.size.dragMoves,

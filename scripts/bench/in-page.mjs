@@ -62,7 +62,8 @@ export function installTools() {
 
   /** Returns a function that sends a pointer event at a fraction (0 to 1) of the timeline's width. */
   const timelinePointer = () => {
-    const target = slider();
+    // The slider spans only one page of a long run, and the bar above it spans all of the run.
+    const target = document.querySelector('[data-testid="whole-run"]') ?? slider();
     const { left, width, top } = target.getBoundingClientRect();
     // A synthetic pointer cannot be captured.
     target.setPointerCapture = () => undefined;
