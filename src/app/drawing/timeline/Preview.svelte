@@ -64,7 +64,7 @@
   data-testid="timeline-preview"
   aria-hidden="true"
   inert
-  style:transform="translateX(clamp(0px, {x}px - 50%, {width}px - 100%))"
+  style:translate="clamp(0px, {x}px - 50%, {width}px - 100%)"
 >
   {#if shown !== null}
     <div class="picture" style:width="{WIDTH}px" style:aspect-ratio={STAGE.width / STAGE.height}>
@@ -89,7 +89,7 @@
     border-color: var(--wire);
     overflow: clip;
     pointer-events: none;
-    will-change: transform;
+    will-change: translate;
   }
   .picture {
     background: var(--stage);
