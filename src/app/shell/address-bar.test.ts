@@ -30,3 +30,15 @@ test('a link that is followed during that delay keeps its hash', () => {
   vi.runAllTimers();
   expect(location.hash).toBe('#/glossary');
 });
+
+test('the frames that a moving playhead passes are not written, and the one where it rests is', () => {
+  const location = writing();
+  location.hash = '#/kafka/slow-follower/0';
+  const bar = new AddressBar({ hash: location.hash, follow: () => Promise.resolve() });
+  bar.write('#/kafka/slow-follower/1', { isMoving: true });
+  vi.advanceTimersByTime(500);
+  expect(location.hash).toBe('#/kafka/slow-follower/0');
+  bar.write('#/kafka/slow-follower/2');
+  vi.advanceTimersByTime(500);
+  expect(location.hash).toBe('#/kafka/slow-follower/2');
+});
