@@ -48,7 +48,10 @@
   });
   const current = $derived(entry === undefined ? (asked ?? step) : null);
   const split = $derived(linesBefore(lines, current, caption.frame));
-  const past = $derived(isFolded ? [] : lines.slice(0, split));
+  /** The most lines on each side of the entry. A long run has thousands, and a seek would create them all again. */
+  const REACH = 30;
+  const earlier = $derived(isFolded ? 0 : Math.max(0, split - REACH));
+  const past = $derived(isFolded ? [] : lines.slice(earlier, split));
   // Live play computes steps that nobody has seen yet.
   const { named, unnamed } = $derived(
     withoutAnswers(
@@ -58,6 +61,7 @@
       prompts.unrevealed,
     ),
   );
+  const later = $derived(unnamed + Math.max(0, named.length - REACH));
   const startMs = $derived(session.moment?.frame.startMs ?? 0);
   const look = $derived.by(() => {
     if (entry !== undefined) return entry.look;
@@ -162,6 +166,9 @@
 <!-- The handler only takes keys that come from the lines' buttons. -->
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <ol class={{ folded: isFolded }} data-testid="story" onkeydown={moveFocus}>
+  {#if earlier > 0}
+    <li class="unnamed"><StepBadge look={undefined} />{t().moreSteps(earlier)}</li>
+  {/if}
   {#each past as line, at (keyOf(line))}
     <StoryRow {...rowOf(line, true)} isTabStop={at === past.length - 1} />
   {/each}
@@ -187,11 +194,11 @@
       {/if}
     </section>
   </li>
-  {#each named as line, at (keyOf(line))}
+  {#each named.slice(0, REACH) as line, at (keyOf(line))}
     <StoryRow {...rowOf(line, false)} isTabStop={at === 0 && past.length === 0} />
   {/each}
-  {#if unnamed > 0}
-    <li class="unnamed"><StepBadge look={undefined} />{t().moreSteps(unnamed)}</li>
+  {#if later > 0}
+    <li class="unnamed"><StepBadge look={undefined} />{t().moreSteps(later)}</li>
   {/if}
   {@render linkRows(false)}
 </ol>
