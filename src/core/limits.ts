@@ -108,3 +108,6 @@ export const SEND_INTERVAL_MIN_MS = 50;
 
 /** The default for how long the clock may run while it waits for a condition, in virtual ms. */
 export const RUN_LIMIT_MS = 60_000;
+
+/** No artboard shows more offsets of a log than this, and so a frame has no more. */
+export const STAGE_COLUMNS = 8;

@@ -2,7 +2,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import t from '#texts/present';
   import { onMount } from 'svelte';
-  import { STAGE_SHARE, TRY_STAGE_SHARE } from './layout/audience-view';
+  import { STAGE_SHARE } from './layout/audience-view';
   import { positionText } from './agenda';
   import type { PresentAction } from './keys';
   import {
@@ -160,11 +160,10 @@
     asleep: !awake,
     small: small.current,
     sideways: isSideways,
-    try: isTryIt,
     split: isSplit,
     slide: showsOnlySlide,
   }}
-  style:--stage-height={`${(isTryIt ? TRY_STAGE_SHARE : STAGE_SHARE) * 100}%`}
+  style:--stage-height={`${STAGE_SHARE * 100}%`}
   style:--slow-motion={player.pace === 'normal' ? undefined : 'hidden'}
   data-theme={theme.current === 'system' ? 'light' : theme.current}
 >
@@ -316,10 +315,6 @@
     position: absolute;
     inset: 0 var(--toolbar-width) auto 0;
     translate: 0 -50%;
-  }
-  /* A Try it fills its stage to the edge. */
-  main.try:not(.small) .timeline {
-    translate: none;
   }
   .asleep:not(.small) .timeline :global(button:not(:focus-visible)) {
     opacity: 0;

@@ -12,15 +12,18 @@
     phone = false,
     isSplit = false,
     ...stage
-  }: Omit<ComponentProps<typeof PresentationStage>, 'scale'> = $props();
+  }: ComponentProps<typeof PresentationStage> & {
+    /** The stage and the Try it are side by side on a small screen, in the columns of the parent's grid. */
+    isSplit?: boolean;
+  } = $props();
   const { session } = getRunContext();
   const tryIt = $derived(tryItOf(session.run));
   let size = $state.raw<{ width: number; height: number }>(PROJECTOR_STAGE);
-  const scale = $derived(presentationScale({ ...size, phone }));
+  const scale = $derived(phone ? 1 : presentationScale(size));
 </script>
 
 <div class={['screen', { phone, split: isSplit }]} {@attach observeSize((next) => (size = next))}>
-  <PresentationStage {...stage} {phone} {isSplit} {scale} />
+  <PresentationStage {...stage} {phone} />
   {#if tryIt !== null}
     <div class="try">
       <div style:--scale={scale}>

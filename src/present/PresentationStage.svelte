@@ -1,12 +1,8 @@
 <script lang="ts">
-  import { brokerZoom, PROJECTOR_STAGE, readableHeight } from './layout/audience-view';
+  import { presentedArtboard, PROJECTOR_STAGE, WHOLE, zoomTo } from './layout/audience-view';
   import { Stage } from '#app/drawing/index';
-  import {
-    contentsOf,
-    phoneStageHeight,
-    stageColumns,
-    type ControlPlace,
-  } from '#app/drawing/layout';
+  import { ARTBOARDS, type ControlPlace } from '#app/drawing/layout';
+  import { pictureOf } from '#app/drawing/parts';
   import ControlLayer from '#app/features/sandbox/controls/ControlLayer.svelte';
   import { stageControls } from '#app/features/sandbox/controls/stage-controls';
   import type { Selection } from '#core/model';
@@ -23,78 +19,42 @@
     presentation,
     pointing,
     phone = false,
-    isSplit = false,
-    scale,
     onpoint,
   }: {
     presentation: Presentation;
     /** Whether the pointer's place is shown: a key or button is held. */
     pointing: boolean;
-    /** Uses the phone layout, for a small screen. */
+    /** Whether the screen is small. */
     phone?: boolean;
-    /** The stage and the Try it are side by side on a small screen, in the columns of the parent's grid. */
-    isSplit?: boolean;
-    scale: number;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
   const context = getRunContext();
-  const { session, detail } = context;
+  const { session } = context;
   const { moment } = $derived(session);
   const { question } = $derived(presentation.navigation);
   const wording = $derived(figureWording(session.run?.scenarioId ?? null));
   let width = $state<number>(PROJECTOR_STAGE.width);
   let height = $state<number>(PROJECTOR_STAGE.height);
-  /** Above a chart, an upright phone has room for the cards and this many brokers. */
-  const PHONE_BROKERS_MAX = 3;
-  /** Beside a chart, the usual rows would make the type too small for a room. */
-  const keepsScale = $derived(
-    (!phone || isSplit || (session.run?.config.brokers.length ?? 0) > PHONE_BROKERS_MAX) &&
-      session.run?.kind === 'tryIt' &&
-      moment?.frame.cluster === undefined,
-  );
-  const contents = $derived(
-    moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals),
-  );
+  const artboard = $derived(presentedArtboard({ width, height }, { isSmall: phone, hasChart: session.run?.kind === 'tryIt' }));
   /** A speaker's own run can be changed in front of the audience, unless it is a part of a talk. */
   const controls = $derived(
     isOwn(session.run) && presentation.navigation.state().following === null
-      ? stageControls(context, layer, phone)
+      ? stageControls(context, layer, phone, true)
       : undefined,
   );
-  const visible = $derived({
-    width,
-    height,
-    scale,
-    keepsScale,
-    phone,
-    controls: controls?.needs ?? null,
-    ...contents,
+  const shown = $derived(moment?.frame);
+  const zoom = $derived.by(() => {
+    if (presentation.zoom === null || shown === undefined) return WHOLE;
+    const { places, view } = pictureOf({ frame: shown, flights: [], isStop: false }, ARTBOARDS[artboard], {}, controls?.needs);
+    const row = places.replicasOf(shown.partition).find(({ brokerId }) => brokerId === presentation.zoom);
+    return row === undefined ? WHOLE : zoomTo(row.box, view, { width, height });
   });
-  /** The view of a whole cluster fits itself into any room. */
-  const stageHeight = $derived(
-    phone && moment?.frame.cluster === undefined
-      ? readableHeight(
-          visible,
-          phoneStageHeight(contents.brokers.length, detail.internals, session.run),
-        )
-      : height,
-  );
-  const zoom = $derived(
-    brokerZoom({
-      ...visible,
-      height: stageHeight,
-      seen: height,
-      broker: moment?.frame.cluster === undefined ? presentation.zoom : null,
-    }),
-  );
   /** A press that was held points; it does not select what it ends on. */
   const HELD_MS = 250;
   let pressedAt = 0;
 
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);
-    const room = { width, height, phone, scale };
-    void session.fit((brokers) => stageColumns({ ...room, brokers }));
   }
 
   function placeOf(event: PointerEvent & { currentTarget: HTMLElement }): StagePoint {
@@ -104,8 +64,8 @@
 </script>
 
 {#snippet layer(places: readonly ControlPlace[], unit: number)}
-  {#if session.run !== null && controls !== undefined}
-    <ControlLayer run={session.run} needs={controls.needs} {places} scale={unit} hasMenus={false} />
+  {#if session.run !== null}
+    <ControlLayer run={session.run} {places} scale={unit} hasMenus={false} />
   {/if}
 {/snippet}
 
@@ -138,7 +98,7 @@
     if (event.detail > 0 && event.timeStamp - pressedAt > HELD_MS) event.stopPropagation();
   }}
 >
-  <div class={['part', { scrolls: phone && presentation.zoom === null }]}>
+  <div class="part">
     {#if moment !== null}
       <div
         class="picture"
@@ -148,11 +108,8 @@
           moment={beforeAnswers(moment, session.run?.questions ?? [], question)}
           {...wording}
           {width}
-          height={stageHeight}
-          {scale}
-          {keepsScale}
-          {phone}
-          internals={detail.internals}
+          {height}
+          {artboard}
           selection={session.selection}
           {controls}
           onselect={(selection: Selection) => {
@@ -184,12 +141,7 @@
   .part {
     width: 100%;
     height: 100%;
-    /* Not hidden: a zoom begins at the top, wherever the stage was scrolled. */
     overflow: clip;
-  }
-  .scrolls {
-    overflow: hidden auto;
-    touch-action: pan-y;
   }
   .picture {
     position: relative;

@@ -31,8 +31,6 @@
             moment={preview.moment}
             {...figureWording(preview.scenarioId)}
             {...PROJECTOR_STAGE}
-            scale={presentationScale(PROJECTOR_STAGE)}
-            internals={detail.internals}
           />
         {/if}
       </div>

@@ -2,11 +2,9 @@ import { tryLabel } from '#input/try-position';
 import type { PlaylistSlide } from '#lessons/playlist';
 import type { QuestionInfo } from '#worker/protocol/index';
 import { tryItOf } from '#worker/protocol/run-kind';
-import { stageColumns } from '#app/drawing/layout';
 import type { Moment } from '#app/run/moment';
 import { Moments } from '#app/run/moments';
 import type { Session } from '#app/run/session.svelte.ts';
-import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
 import t from '#texts/present';
 import type { Presentation } from './presentation.svelte';
 import { stopsOf } from './stops';
@@ -45,9 +43,7 @@ export async function previewOf(
   );
   const step = stops[at];
   if (run === null || step === undefined) throw new Error('The next step does not exist.');
-  const size = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
-  const columns = stageColumns({ ...size, brokers: run.config.brokers });
-  const moment = await new Moments(session, columns, run.runId).at(step.frame);
+  const moment = await new Moments(session, run.runId).at(step.frame);
   const caption = step.step?.text ?? (moment.frame.summary ?? moment.frame).sentence;
   return { name: next.name, scenarioId: run.scenarioId, moment, caption, question: step.answers };
 }

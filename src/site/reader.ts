@@ -1,5 +1,4 @@
 /** Asks the simulator what the site's pages show, with the requests that the player sends. */
-import { figureColumns } from '#app/features/article/figure-size';
 import type { Known } from '#app/features/reference/scenario-link';
 import type { Moment } from '#app/run/moment';
 import { sendRequest, type Simulator } from '#app/run/simulator';
@@ -147,7 +146,7 @@ export class Reader {
   }
 
   private async momentAt(run: RunInfo, index: number): Promise<Moment> {
-    const range = { from: index, to: index + 1, columns: figureColumns(run) };
+    const range = { from: index, to: index + 1 };
     const [frame] = (await this.ask({ type: 'frames', runId: run.runId, ...range })).frames;
     if (frame === undefined) throw new Error(`${run.title} has no frame ${index}.`);
     return { before: null, frame, progress: 1 };

@@ -19,9 +19,6 @@
     <Stage
       moment={session.moment}
       {...recording.size}
-      internals={recording.shown === 'internals' ? INTERNALS : (session.run?.internals ?? [])}
-      selection={{ kind: 'frame' }}
-      onselect={() => undefined}
     />
   {/if}
 </main>

@@ -105,11 +105,7 @@
             {...wording}
             width={room.width}
             height={room.height}
-            scale={room.scale}
-            phone={room.phone}
-            internals={run?.internals ?? []}
-            selection={{ kind: 'frame' }}
-            onselect={() => undefined}
+            artboard={room.artboard}
           />
         </svg>
         {#if charted !== undefined}

@@ -1,7 +1,6 @@
 import { tick } from 'svelte';
 import type { Source } from '#files/read-file';
 import type { Catalogue } from '#worker/protocol/index';
-import { stageColumns } from '#app/drawing/layout';
 import { parseRoute } from '#app/ui/routes/route';
 import { sourceOf } from '#app/ui/routes/comparison-route';
 import type { VideoFrameState } from './layout/frames';
@@ -79,7 +78,6 @@ export class Recording {
   async showStage({ position, level }: { position: number; level: DetailLevel }): Promise<void> {
     const { session } = this;
     this.shown = level;
-    await session.fit((brokers) => stageColumns({ ...this.size, brokers }));
     await session.seek(position);
     if (session.position !== position)
       throw new Error(session.failure?.reason ?? `there is no frame ${position}`);

@@ -5,7 +5,6 @@ import type { Size } from './layout/size';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { movementsOn } from '#app/drawing/parts';
 import { stageArea } from './layout/stage-area';
-import { stageColumns } from '#app/drawing/layout';
 import type { VideoScript } from './layout/script';
 import { spansOf } from './layout/spans';
 import { firstSentence } from '#i18n/words';
@@ -75,16 +74,15 @@ function spansOfRun(
   { size, signal }: { size: Size; signal: AbortSignal | undefined },
 ) {
   const area = stageArea(size, run);
-  const columns = stageColumns({ ...area, brokers: run.config.brokers });
   const movementOf = movementsOn(
-    { ...area, internals: run.internals },
+    area,
     figureWording(run.scenarioId),
   );
   let before: FrameData | null = null;
   return allPages(Math.min(run.frames, MEASURED_FRAMES_MAX), async ({ from, to }) => {
     signal?.throwIfAborted();
     const range = { from, to: Math.min(to, from + FRAMES_AT_ONCE) };
-    const { frames } = await session.request({ type: 'frames', ...range, columns });
+    const { frames } = await session.request({ type: 'frames', ...range });
     return frames.map((frame) => {
       const moment = { before, frame };
       before = frame;

@@ -7,9 +7,8 @@ import type { Moment } from '#app/run/moment';
 import { Moments } from '#app/run/moments';
 import type { Session } from '#app/run/session.svelte.ts';
 import { ComparedMoments, type ComparedMoment } from '#app/features/compare/compared-moments';
-import { columnsFor, slideLayout } from '#app/features/compare/layout/slide';
+import { slideLayout } from '#app/features/compare/layout/slide';
 import type { ChartedTry } from '#app/features/try-it/figure-data';
-import { stageColumns } from '#app/drawing/layout';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import type { FrameFormat, Size } from './layout/size';
@@ -83,8 +82,7 @@ export function runSubject(session: Session, run: RunInfo, step: StepInfo | null
       return script;
     },
     scenes(size) {
-      const columns = stageColumns({ ...stageArea(size, run), brokers: run.config.brokers });
-      const moments = new Moments(session, columns);
+      const moments = new Moments(session);
       const playing = session.overview?.playing;
       return async (position) => ({ run, playing, moment: await moments.at(position) });
     },
@@ -102,8 +100,7 @@ export function comparisonSubject(
     step: null,
     script: () => scriptOfComparison(session, source, info),
     scenes(size) {
-      const columns = columnsFor(info, slideLayout(freeSize(size)).stage);
-      const moments = new ComparedMoments(session, { source, info }, columns);
+      const moments = new ComparedMoments(session, { source, info });
       return async (position) => ({ compared: { info, moment: await moments.at(position) } });
     },
   };

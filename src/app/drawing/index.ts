@@ -2,9 +2,8 @@
 export { ENTRY_LOOKS, STEP_LOOKS, type StepLook } from './step-look';
 export { default as PlainStage } from './stage/PlainStage.svelte';
 export { default as Stage } from './stage/Stage.svelte';
-export { default as StageDrawing } from './stage/StageDrawing.svelte';
-export { default as Texts } from './stage/marks/Texts.svelte';
-export { getStage } from './stage/marks/context';
+export { default as Drawing } from './stage/Drawing.svelte';
+export { default as Shapes } from './stage/Shapes.svelte';
 export { default as RunTimeline } from './timeline/RunTimeline.svelte';
 export { default as PlayButton } from './timeline/PlayButton.svelte';
 export { isMark, scrub, type Point } from './timeline/scrub';

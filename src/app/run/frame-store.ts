@@ -14,8 +14,6 @@ const CACHED = 8 * NEIGHBOURS;
 /** The frames that the page caches: those near the playhead, or all of a lesson. All show the same window of offsets. */
 export class FrameStore {
   frames = NO_FRAMES;
-  /** How many offsets of each log the window shows. */
-  columns = 8;
   /** The window's first offset; undefined if it follows the end of the logs. */
   heldAt: Offset | undefined;
   /** The JMX names of the metrics that get a tile in every frame. */
@@ -31,7 +29,7 @@ export class FrameStore {
 
   /** Identifies what is requested for each frame: the partition, the window of offsets and the pinned metrics. */
   get contents(): string {
-    return [this.requests.partition, this.columns, this.heldAt, ...this.pinnedMetrics].join(' ');
+    return [this.requests.partition, this.heldAt, ...this.pinnedMetrics].join(' ');
   }
 
   /** Whether a frame can be drawn, which needs both that frame and the one before it in the cache. */
@@ -41,13 +39,12 @@ export class FrameStore {
 
   /** Fetches frames `index - reach` to `index + reach` (exclusive), clamped to the run, without caching them. */
   async fetch(index: FrameIndex, { runId = this.runId, reach = NEIGHBOURS } = {}): Promise<Frames> {
-    const { columns, heldAt, pinnedMetrics } = this;
+    const { heldAt, pinnedMetrics } = this;
     const { frames } = await this.requests.send({
       type: 'frames',
       runId,
       from: Math.max(0, index - reach),
       to: index + reach,
-      columns,
       heldAt,
       pinnedMetrics,
     });

@@ -9,10 +9,9 @@ const AT_ONCE = 24;
 export class Moments {
   private frames: ReadonlyMap<number, FrameData> = new Map();
 
-  /** `columns` is how many offsets fit the picture's stage. `runId` selects an open run other than the session's. */
+  /** `runId` selects an open run other than the session's. */
   constructor(
     private readonly session: Session,
-    private readonly columns: number,
     private readonly runId?: string,
   ) {}
 
@@ -24,7 +23,6 @@ export class Moments {
         type: 'frames',
         from: Math.max(0, index - 1),
         to: index + AT_ONCE,
-        columns: this.columns,
         ...(this.runId !== undefined && { runId: this.runId }),
       });
       this.frames = new Map(frames.map((frame) => [frame.index, frame]));

@@ -347,16 +347,6 @@ export class Session {
     void this.openPartition(this.requests.partition ?? this.run?.partitions[0] ?? null);
   }
 
-  /** Sets how many offsets fit on the stage for a given set of brokers, and refetches the frames if that changed. */
-  async fit(columnsFor: (brokers: readonly BrokerId[]) => number): Promise<void> {
-    this.shown.columnsFor = columnsFor;
-    if (this.run === null) return;
-    const columns = columnsFor(this.run.config.brokers);
-    if (columns === this.shown.frameStore.columns) return;
-    this.shown.frameStore.columns = columns;
-    await this.refetchFrames();
-  }
-
   /**
    * Fixes the window of the logs at an offset, until a run is shown again. Without an offset, the window follows the end of the
    * logs.
@@ -398,11 +388,10 @@ export class Session {
 
   private async refetchFrames(): Promise<void> {
     const { frameStore } = this.shown;
-    const { columns, heldAt } = frameStore;
+    const { heldAt } = frameStore;
     await this.change(async () => {
       if (this.run === null || heldAt !== frameStore.heldAt) return;
       const frames = await frameStore.fetch(this.index);
-      if (columns !== frameStore.columns) return;
       // Seek instead of drawing these frames, because the playhead may have left them in the meantime.
       frameStore.frames = frames;
       void frameStore.preload();

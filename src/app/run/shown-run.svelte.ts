@@ -42,8 +42,6 @@ export class ShownRun {
    * 3. The command's result is shown, and then replaced by the older state from the notice.
    */
   revision = 0;
-  /** How many offsets of each log fit on the stage with these brokers. */
-  columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
   readonly pins = new PinnedMetrics();
   readonly frameStore: FrameStore;
   readonly playhead: Playhead;
@@ -85,7 +83,6 @@ export class ShownRun {
     if (!continues) this.requests.partition = null;
     const { partition } = this.requests;
     frameStore.heldAt = undefined;
-    frameStore.columns = this.columnsFor(run.config.brokers);
     frameStore.pinnedMetrics = this.pins.of(run) ?? [];
     const [frames, { overview }] = await Promise.all([
       // Fetch no neighbours for a Try it or a draft, of which a drag shows one frame each, or for a command, which should show at

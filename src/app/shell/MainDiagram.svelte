@@ -1,6 +1,7 @@
 <script lang="ts">
-  import type { ControlPlace, StagePlaces } from '../drawing/layout';
+  import type { ControlPlace, Places } from '../drawing/layout';
   import InvitedControl from '../features/lesson/InvitedControl.svelte';
+  import { needsOf } from '../features/lesson/layout/invitation';
   import StageGuess from '../features/lesson/StageGuess.svelte';
   import { stageControls } from '../features/sandbox/controls/stage-controls';
   import type { Moment } from '../run/moment';
@@ -34,9 +35,9 @@
     invitation,
   }: Props = $props();
   const context = getRunContext();
-  const { session, selector, diagram, detail, player, predictions, prompts } = context;
+  const { session, selector, diagram, player, predictions, prompts } = context;
   const controls = $derived(
-    size === 'none' ? undefined : stageControls(context, layer, size === 'large'),
+    size === 'none' ? invitation && { needs: needsOf(invitation) } : stageControls(context, layer, size === 'large'),
   );
   const guess = $derived(
     prompts.question === null ? predictions.played : { question: prompts.question, answer: null },
@@ -46,8 +47,8 @@
 </script>
 
 {#snippet layer(places: readonly ControlPlace[], unit: number)}
-  {#if investigate.module !== null && controls !== undefined}
-    <investigate.module.ControlLayer {run} needs={controls.needs} {places} scale={unit} hasMenus />
+  {#if investigate.module !== null}
+    <investigate.module.ControlLayer {run} {places} scale={unit} hasMenus />
   {/if}
 {/snippet}
 
@@ -62,20 +63,18 @@
     moment={shown}
     {width}
     {height}
-    {phone}
     {isOverview}
     {controls}
-    internals={detail.internals}
     isStepping={!player.playing && !player.isPaused}
     selection={selector.highlighted}
     onselect={selector.activate}
     onwindow={session.holdWindow}
     onpartition={(name: string | null) => void session.openPartition(name)}
   >
-    {#snippet overlay(places: StagePlaces)}
-      {#if guess !== null && !isOverview}<StageGuess {places} {...guess} />{/if}
+    {#snippet overlay(places: Places, own: readonly ControlPlace[])}
+      {#if guess !== null && !isOverview}<StageGuess {places} view={shown.frame.view} {...guess} />{/if}
       {#if invitation !== undefined}
-        {#key invitation.frame}<InvitedControl {places} {invitation} />{/key}
+        {#key invitation.frame}<InvitedControl {places} controls={own} {invitation} />{/key}
       {/if}
     {/snippet}
   </Stage>

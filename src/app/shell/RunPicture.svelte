@@ -1,7 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import t from '#texts/shell';
-  import { stageColumns } from '../drawing/layout';
   import type { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import type { ActiveExercise } from '../run/active-exercise.svelte';
   import { getRunContext } from '../run/context';
@@ -19,16 +18,10 @@
   let size = $state.raw({ width: 704, height: 390 });
 
   const hasControls = $derived(isOwn(run) || ending.part === 'challenge' || exercise.task !== null);
-
-  /** The number of visible offsets follows the size of the stage. */
-  function resized({ width, height }: typeof size): void {
-    size = { width, height };
-    void session.fit((brokers) => stageColumns({ width, height, phone: phone.current, brokers }));
-  }
 </script>
 
 <div class="room">
-  <div class="stage" data-testid="stage" {@attach observeSize(resized)}>
+  <div class="stage" data-testid="stage" {@attach observeSize(({ width, height }) => (size = { width, height }))}>
     {#if moment === null || run === null}
       <p role="status">{t().openingTheCluster}</p>
     {:else}

@@ -1,6 +1,7 @@
 /** Chooses the rule of a step, and the rule to show at a frame. */
 import { isWait } from '#core/command';
 import type { FrameIndex, PartitionIndex } from '#core/ids';
+import type { Highlight } from '#core/subject';
 import { condition } from '#core/why';
 import type { Frame } from '../frame';
 import { timeOf } from '../frame-at-time';
@@ -10,16 +11,33 @@ import type { TrackHandle } from '../track-handle';
 import { checkOf, decided } from './checks';
 import { decisionIn } from './of-event';
 import { decisionInState, deposedLeader } from './of-state';
-import type { Decision, Rule } from './rule';
+import type { Decision, Rule, Verdict } from './rule';
+
+/** The verdicts that a lesson's step can be about, although a later decision follows within it. */
+const VERDICTS_OF: Partial<Record<Highlight, readonly Verdict['kind'][]>> = {
+  truncation: ['truncates'],
+  leaderEpoch: ['elects', 'stepsDown'],
+  produce: ['rejects', 'acknowledges', 'copies'],
+  fetch: ['rejects'],
+};
 
 /**
  * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. If the frame is
- * in a lesson's step, `from` is that step's first frame, and only what was decided since then counts as recent.
+ * in a lesson's step, `from` is that step's first frame, and only what was decided since then counts as recent. Of those decisions, one about `topic` comes first.
  */
-export function ruleAt(track: TrackHandle, frame: Frame, from?: FrameIndex): Rule {
+export function ruleAt(track: TrackHandle, frame: Frame, from?: FrameIndex, topic?: Highlight): Rule {
   const { index, commandNumber } = frame;
   const isClock = isWait(track.commands[commandNumber - 1]);
   const since = from ?? (isClock ? index : (track.commandStarts[commandNumber] ?? index));
+  const wanted = topic && VERDICTS_OF[topic];
+  for (const step of wanted ? stepsBack(track.story, index) : []) {
+    if (step.to < since) break;
+    for (const each of keyEventsIn(step, track.partition).toReversed()) {
+      const decision = each.frame >= since && each.frame <= index ? decisionOf(each) : null;
+      if (decision && wanted?.includes(decision.verdict.kind))
+        return { ...decision, frame: each.frame, partition: each.partition ?? track.partition ?? 0 };
+    }
+  }
   let partition = track.partition ?? frame.event.partition ?? 0;
   for (const step of stepsBack(track.story, index)) {
     const isRecent =

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { PlainStage } from '#app/drawing/index';
-  import { cellBox, laneOf, type PlainScene } from '#app/drawing/layout';
+  import type { Places } from '#app/drawing/layout';
   import LostOrder from '#app/features/essay/LostOrder.svelte';
   import { quotedList } from '#i18n/words';
   import t from '#texts/essay';
@@ -43,12 +43,9 @@
         <div role="img" aria-label={t().serverHas(quotedList(stored))}>
           <div aria-hidden="true">
             <PlainStage frame={alone} width={362} height={120}>
-              {#snippet marks({ layout, columns }: PlainScene)}
-                {const lane = $derived(laneOf(layout, server?.brokerId))}
+              {#snippet overlay({ log }: Places)}
                 {#each lost as order, at (order)}
-                  {#if lane !== undefined}
-                    <LostOrder {order} box={cellBox(columns, lane, stored.length + at)} />
-                  {/if}
+                  <LostOrder {order} box={log?.slotOf(server?.brokerId ?? null, stored.length + at)} />
                 {/each}
               {/snippet}
             </PlainStage>

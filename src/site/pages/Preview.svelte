@@ -17,5 +17,5 @@
 </script>
 
 <PreviewFrame {label} {heading}>
-  {#snippet children(size)}<Stage {moment} {internals} {...size} scale={1.3} />{/snippet}
+  {#snippet children(size)}<Stage {moment} {...size} />{/snippet}
 </PreviewFrame>

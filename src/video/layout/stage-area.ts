@@ -1,6 +1,6 @@
 import type { RunInfo } from '#worker/protocol/index';
-import { phoneStageHeight } from '#app/drawing/layout';
-import { presentationScale, STAGE_SHARE } from '#present/layout/audience-view';
+import { artboardFor, type ArtboardName } from '#app/drawing/layout';
+import { STAGE_SHARE } from '#present/layout/audience-view';
 import type { FrameFormat, Size } from './size';
 
 /** The area of a video frame that holds the stage. */
@@ -8,8 +8,7 @@ export interface StageArea {
   /** Size of the stage in px: the upper part of the frame. */
   readonly width: number;
   readonly height: number;
-  /** Scale of the stage. */
-  readonly scale: number;
+  readonly artboard: ArtboardName;
   /** Whether the frame is vertical, and has the phone's layout. */
   readonly phone: boolean;
   /** Pixels per unit, where the smallest widescreen display is 1280 by 720 units. */
@@ -27,13 +26,13 @@ const AROUND_CAPTION = { width: 64, height: 48 };
 /** A video app lays its tabs, its buttons and the video's title over these shares of a vertical frame. */
 const APP_CONTROLS = { top: 0.08, right: 0.12, bottom: 0.17, left: 0.03 };
 
-/** How a picture of so many px is divided. A video cannot scroll, so a vertical stage shrinks until the run fits. */
+/** How a picture of so many px is divided. */
 export function stageArea({ width, height }: Size, run: RunInfo | null): StageArea {
   if (height <= width) {
     const stage = { width, height: Math.round(height * STAGE_SHARE), phone: false };
     return {
       ...stage,
-      scale: presentationScale(stage),
+      artboard: 'slide',
       unit: Math.min(width / 1280, height / 720),
       margin: { top: 0, right: 0, bottom: 0, left: 0 },
     };
@@ -43,12 +42,11 @@ export function stageArea({ width, height }: Size, run: RunInfo | null): StageAr
   const stageHeight = Math.round(
     free.height * (run?.kind === 'tryIt' ? VERTICAL.shareAboveChart : VERTICAL.share),
   );
-  const needed = phoneStageHeight(run?.config.brokers.length ?? 3, run?.internals, run);
   return {
     width: free.width,
     height: stageHeight,
     phone: true,
-    scale: Math.min(free.width / VERTICAL.phoneWidth, stageHeight / needed),
+    artboard: artboardFor({ width: VERTICAL.phoneWidth, height: (stageHeight * VERTICAL.phoneWidth) / free.width }),
     unit: Math.min(free.width, (free.height * 9) / 16) / VERTICAL.units,
     margin: {
       top: top * height,

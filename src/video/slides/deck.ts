@@ -2,7 +2,6 @@ import { DECK_SLIDES_MAX } from '#core/limits';
 import { readTryPosition } from '#input/try-position';
 import type { Playlist } from '#lessons/playlist';
 import type { RunInfo } from '#worker/protocol/index';
-import { stageColumns } from '#app/drawing/layout';
 import { Moments } from '#app/run/moments';
 import { Session } from '#app/run/session.svelte.ts';
 import type { Simulator } from '#app/run/simulator';
@@ -101,8 +100,7 @@ export class Deck {
 
   private momentsOf(run: RunInfo, format: FrameFormat): Moments {
     if (run.kind === 'tryIt') return figureMoments(this.session, run);
-    const columns = stageColumns({ ...stageArea(format, run), brokers: run.config.brokers });
-    return new Moments(this.session, columns, run.runId);
+    return new Moments(this.session, run.runId);
   }
 
   private readonly open = (step: StepReference): Promise<RunInfo> => {

@@ -6,7 +6,6 @@ import { errorIn, isFetch, type Flight } from '#core/flight';
 import { HIGHLIGHTS, type Highlight } from '#core/subject';
 import { withFlights } from '#engine/playback/transition';
 import type { TrackHandle } from '#engine/track-handle';
-import { CLUSTER_COLUMNS } from '#engine/window';
 import { frameData } from '../frames/frame-data';
 import { NO_SCRIPT, type Script } from '../frames/subject/script';
 import type { FrameData, Staging } from '../protocol';
@@ -54,7 +53,7 @@ export function figureFrames(track: TrackHandle, shown: Shown): readonly FrameDa
   // The logs never scroll, because an order that scrolled out of view on a phone would look lost.
   const frames = track
     .frames({ from: track.lastFrameOf(MORNING.length), to: track.frameCount })
-    .map((frame) => frameData(track, frame, { columns: CLUSTER_COLUMNS, heldAt: 0, script }));
+    .map((frame) => frameData(track, frame, { heldAt: 0, script }));
   const lost = new Set(
     flightsIn(frames).flatMap(({ message, state }) => (state === 'lost' ? message.id : [])),
   );

@@ -4,7 +4,7 @@ import type { SimulationEvent } from '#core/event';
 import { stuckMsAt } from '#core/harms';
 import { readableEnd } from '#core/history';
 import type { FrameIndex, Offset, PartitionIndex } from '#core/ids';
-import { WINDOW_RECORDS_MAX } from '#core/limits';
+import { STAGE_COLUMNS, WINDOW_RECORDS_MAX } from '#core/limits';
 import { splitPartitionName } from '#core/partition-name';
 import type { ClusterView } from '#core/view';
 import { healthAt } from '#engine/health';
@@ -34,7 +34,7 @@ import { lostRecordsOf } from './lost-records';
 import { violationsAt } from './violations';
 
 export interface FrameOptions {
-  readonly columns: number;
+  readonly columns?: number | undefined;
   readonly heldAt?: Offset | undefined;
   readonly script?: Script;
   readonly pinnedMetrics?: readonly string[];
@@ -47,7 +47,7 @@ export interface FrameOptions {
 export function frameData(
   track: TrackHandle,
   frame: Frame,
-  { columns: asked, heldAt: heldByUser, script = NO_SCRIPT, pinnedMetrics = [] }: FrameOptions,
+  { columns: asked = STAGE_COLUMNS, heldAt: heldByUser, script = NO_SCRIPT, pinnedMetrics = [] }: FrameOptions,
 ): FrameData {
   const group = track.partitionNames.length === 0 ? null : groupAround(track, frame.index);
   const whole = showsWholeCluster(track) ? group : null;
@@ -107,7 +107,7 @@ export function frameData(
     startMs: startMsOf(track),
     transition: script.drawn ? withFlights(transition, script.drawn) : transition,
     ...(hurry !== undefined && { hurry }),
-    rule: ruleAt(track, shown, (step ?? script.plan.stepAt(frame.index))?.firstFrame),
+    rule: ruleAt(track, shown, (step ?? script.plan.stepAt(frame.index))?.firstFrame, step && subject.highlights[0]),
     statuses:
       whole === null
         ? statusesIn(frame.after, [frame.event, ...subject.events])

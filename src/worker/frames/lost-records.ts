@@ -1,5 +1,5 @@
 import type { ClientsView } from '#core/clients-view';
-import type { TalliedRecord } from '#core/tally';
+import { isLost, type TalliedRecord } from '#core/tally';
 import { at, type Vector } from '#core/vector';
 import type { FrameData } from '../protocol';
 
@@ -9,14 +9,15 @@ const NONE: FrameData['lost'] = { count: 0, values: [], isRange: true };
 /** The ids that were found last. A loss is rare and a search can be long, so most frames only confirm these. */
 let known: readonly number[] = [];
 
-function isLost(record: TalliedRecord | undefined): boolean {
-  return record !== undefined && record.expected && record.copies === 0 && record.isDeleted !== true;
+function isLostAt(tallied: Vector<TalliedRecord>, id: number): boolean {
+  const record = at(tallied, id);
+  return record !== undefined && isLost(record);
 }
 
 function newestLost(tallied: Vector<TalliedRecord>, count: number): readonly number[] {
   const ids: number[] = [];
-  for (let id = tallied.length - 1; id >= 0 && ids.length < Math.min(count, LISTED_MAX); id -= 1)
-    if (isLost(at(tallied, id))) ids.push(id);
+  for (let id = tallied.size - 1; id >= 0 && ids.length < Math.min(count, LISTED_MAX); id -= 1)
+    if (isLostAt(tallied, id)) ids.push(id);
   return ids.reverse();
 }
 
@@ -25,7 +26,7 @@ export function lostRecordsOf(clients: ClientsView | undefined): FrameData['lost
   const { tallied, scoreboard } = clients ?? {};
   const count = scoreboard?.lost ?? 0;
   if (tallied === undefined || count === 0) return NONE;
-  if (known.length !== count || !known.every((id) => isLost(at(tallied, id)))) known = newestLost(tallied, count);
+  if (known.length !== count || !known.every((id) => isLostAt(tallied, id))) known = newestLost(tallied, count);
   return {
     count,
     values: known.map((id) => at(tallied, id)?.value ?? null),

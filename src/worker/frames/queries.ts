@@ -1,5 +1,5 @@
 import type { FrameIndex } from '#core/ids';
-import { WINDOW_RECORDS_MAX } from '#core/limits';
+import { STAGE_COLUMNS, WINDOW_RECORDS_MAX } from '#core/limits';
 import { MEASURED_FRAMES_MAX } from '#engine/frame-times';
 import { lanesOf } from '#engine/lanes';
 import { FAULT_MARKS } from '#engine/mark';
@@ -41,7 +41,7 @@ export function framesResponse(track: TrackHandle, params: FramesParams, script:
 }
 
 /** Clamps the width of a log window. Throws a Rejection if it is not a number. */
-export function columnsOf(columns: number): number {
+export function columnsOf(columns = STAGE_COLUMNS): number {
   return clamp(columns, 'columns', WINDOW_RECORDS_MAX);
 }
 

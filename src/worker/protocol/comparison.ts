@@ -86,7 +86,7 @@ export interface ComparedFramesParams {
   readonly from: number;
   readonly to: number;
   /** How many offsets of each log to include. */
-  readonly columns: number;
+  readonly columns?: number;
   /** The first offset to include; by default the window shows the end of the logs. */
   readonly heldAt?: Offset | undefined;
 }

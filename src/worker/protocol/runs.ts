@@ -56,7 +56,7 @@ export interface Overview {
 
 export interface FramesParams extends FrameRange {
   /** How many offsets of each log to include. */
-  readonly columns: number;
+  readonly columns?: number;
   /** The first offset to include; by default the window shows the end of the logs. */
   readonly heldAt?: Offset | undefined;
   /** The JMX names of the metrics that the user has pinned. */

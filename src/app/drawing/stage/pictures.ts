@@ -1,6 +1,8 @@
 /** The three parts together: a keyframe becomes content, which an artboard turns into marks. */
+import type { FrameData } from '#worker/protocol/index';
+import { grow } from '../../ui/layout/geometry';
 import { shareUnchanged } from '../../ui/layout/structural-sharing';
-import type { Artboard } from './artboards/artboards';
+import { ARTBOARDS, type Artboard } from './artboards/artboards';
 import { clusterPicture } from './artboards/cluster';
 import { partitionPicture, slotsOn } from './artboards/partition';
 import type { ControlNeeds, Picture } from './artboards/picture';
@@ -24,4 +26,13 @@ export function picturesOn(art: Artboard, attention: Attention = {}, needs: Cont
     const byKey = keep('marks', Object.fromEntries(picture.marks.map((mark) => [mark.key, mark])));
     return { ...picture, marks: Object.values(byKey) };
   });
+}
+
+/** Only the brokers and their logs, for a reader who knows no Kafka yet. The view ends where the rows do. */
+export function plainPicture(frame: FrameData): Picture {
+  const withheld = ['highWatermark', 'heartbeats', 'lag', 'minIsr', 'truncation'] as const;
+  const plain = { ...frame, staging: { ...frame.staging, withheld, coloursEpochs: false } };
+  const picture = pictureOf({ frame: plain, flights: [], isStop: false }, ARTBOARDS.plain);
+  const { length } = frame.view.brokers;
+  return length > 1 ? picture : { ...picture, view: grow(picture.places.replicasOf(undefined)[0]?.box ?? picture.view, 16) };
 }

@@ -4,7 +4,6 @@
   import { getRunContext } from '../../run/context';
   import type { Moment } from '../../run/moment';
   import { beforeAnswers } from '../../run/unanswered';
-  import { stageColumns } from '../stage/layout/columns';
   import Stage from '../stage/Stage.svelte';
   import { clockText } from './clock';
 
@@ -20,9 +19,9 @@
   const { name, x, width, ...given }: Props = $props();
   // The props change with every move of the pointer, and most moves stay within one frame.
   const index = $derived(given.index);
-  const { session, detail, prompts } = getRunContext();
+  const { session, prompts } = getRunContext();
 
-  const STAGE = { width: 960, height: 480 };
+  const STAGE = { width: 610, height: 292, artboard: 'low' } as const;
   const WIDTH = 336;
 
   let frame = $state.raw<FrameData | null>(null);
@@ -34,10 +33,9 @@
     const from = index;
     if (isLoading || run === null || from === null) return;
     isLoading = true;
-    const columns = stageColumns({ ...STAGE, brokers: run.config.brokers });
     // The run may have changed in the meantime, and a missing preview needs no message.
     const response = await session
-      .request({ type: 'frames', from, to: from + 1, columns })
+      .request({ type: 'frames', from, to: from + 1 })
       .catch(() => null);
     isLoading = false;
     if (!isMounted) return;
@@ -69,7 +67,7 @@
   {#if shown !== null}
     <div class="picture" style:width="{WIDTH}px" style:aspect-ratio={STAGE.width / STAGE.height}>
       <div style:scale={WIDTH / STAGE.width}>
-        <Stage moment={momentAt(shown)} {...STAGE} internals={detail.internals} />
+        <Stage moment={momentAt(shown)} {...STAGE} />
       </div>
     </div>
   {/if}

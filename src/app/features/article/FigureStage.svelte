@@ -2,14 +2,14 @@
   import { Stage } from '../../drawing';
   import type { Moment } from '../../run/moment';
   import MetricTiles from '../metrics/MetricTiles.svelte';
-  import { figureSize, type FigureForm, type FigureRun } from './figure-size';
+  import { figureSize, type FigureForm } from './figure-size';
 
   /** The stage as a picture in an article, as wide as its parent. */
-  const { run, moment, form }: { run: FigureRun; moment: Moment; form: FigureForm } = $props();
+  const { moment, form }: { moment: Moment; form: FigureForm } = $props();
 </script>
 
 <div class={form}>
-  <Stage {moment} {...figureSize(run, form)} internals={run.internals} />
+  <Stage {moment} {...figureSize(form)} />
   <MetricTiles tiles={moment.frame.tiles} />
 </div>
 

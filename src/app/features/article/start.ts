@@ -5,7 +5,6 @@ import { createRunContext, type RunContext } from '../../run/context';
 import { startSimulator } from '../../run/worker-client';
 import { createUiContext } from '../../ui/context';
 import { pageLanguage } from '../../ui/language.svelte';
-import { figureColumns } from './figure-size';
 import { FIGURE_EVENT, figuresIn, setFigureState } from './figure-state';
 import LiveFigure from './LiveFigure.svelte';
 import LiveTry from './LiveTry.svelte';
@@ -68,6 +67,5 @@ async function open({ session }: RunContext, scenarioId: string, at: number | st
   await session.setWorkerLanguage(pageLanguage.current);
   await session.open({ type: 'openScenario', scenarioId, at });
   const { run } = session;
-  if (run !== null) await session.fit(() => figureColumns(run));
   return run !== null;
 }

@@ -26,7 +26,6 @@
         moment={{ before: null, frame: picture.value.frame, progress: 1 }}
         width={860}
         height={320}
-        scale={1}
         isOverview
       />
     {/if}

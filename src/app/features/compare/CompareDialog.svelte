@@ -56,7 +56,7 @@
         typeof other === 'string'
           ? ({ kind: 'runs', run: runId, other } as const)
           : ({ kind: 'changes', run: runId, changes: other } as const);
-      await session.request({ type: 'comparedFrames', source, from: 0, to: 0, columns: 1 });
+      await session.request({ type: 'comparedFrames', source, from: 0, to: 0 });
       if (isOpen) openComparison(run, other);
     } catch (error) {
       if (!(error instanceof RejectedRequest)) throw error;

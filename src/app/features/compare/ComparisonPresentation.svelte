@@ -7,7 +7,7 @@
   import { enterFullscreen, keepAwake, toggleFullscreen } from '#present/screen';
   import type { ComparedMoment } from './compared-moments';
   import ComparisonSlide from './ComparisonSlide.svelte';
-  import { columnsFor, slideLayout } from './layout/slide';
+  import { slideLayout } from './layout/slide';
   import t from '#texts/compare';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';
@@ -28,7 +28,6 @@
 
   function resized(next: { width: number; height: number }): void {
     size = next;
-    comparison.fit(columnsFor(info, slideLayout(next).stage));
   }
 
   function go(direction: -1 | 1): void {

@@ -7,7 +7,6 @@
   import ComparedStage from './ComparedStage.svelte';
   import ComparisonControls from './ComparisonControls.svelte';
   import { captionAt } from './layout/caption';
-  import { columnsFor } from './layout/slide';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import SideName from './SideName.svelte';
   import SideSummary from './SideSummary.svelte';
@@ -36,7 +35,6 @@
 
   function resized({ width, height }: { width: number; height: number }): void {
     stage = { width, height, scale: Math.max(1, Math.min(1.5, width / 660, height / 480)) };
-    if (width > 0) comparison.fit(columnsFor(info, stage));
   }
 </script>
 

@@ -40,7 +40,6 @@ export class ComparedMoments {
     private readonly session: Session,
     private readonly comparison: Compared,
     /** How many offsets fit on one stage. */
-    readonly columns: number,
     private readonly heldAt?: Offset,
   ) {}
 
@@ -49,11 +48,11 @@ export class ComparedMoments {
    * RejectedRequest, or with a RangeError outside the comparison.
    */
   async at(position: number): Promise<ComparedMoment> {
-    const { session, comparison, columns } = this;
+    const { session, comparison } = this;
     const named = differenceAt(comparison.info, position);
     if (named?.kind !== 'log') return await this.plainAt(position);
     if (this.lastLogDifference?.index === position) return this.lastLogDifference;
-    const held = new ComparedMoments(session, comparison, columns, Math.max(0, named.offset - 1));
+    const held = new ComparedMoments(session, comparison, Math.max(0, named.offset - 1));
     const moment = await held.plainAt(position);
     const sides = mapPair(moment.sides, (side) => beforeLanding(side, named.broker));
     this.lastLogDifference = { ...moment, sides };
@@ -86,12 +85,11 @@ export class ComparedMoments {
   /** An instant. The one before it and their frames are cached afterwards. */
   async instant(index: number): Promise<ComparedInstant> {
     if (!this.instants.has(index) || (index > 0 && !this.instants.has(index - 1))) {
-      const { comparison, columns, heldAt } = this;
+      const { comparison, heldAt } = this;
       const range = { from: index - NEIGHBOURS, to: index + NEIGHBOURS };
       const { instants, frames } = await this.session.request({
         type: 'comparedFrames',
         source: comparison.source,
-        columns,
         heldAt,
         ...range,
       });

@@ -41,7 +41,7 @@ export class PlayableComparison implements Playable {
     readonly source: ComparisonSource,
     private readonly world: { reducedMotion: () => boolean; onseek: (instant: number) => void },
   ) {
-    this.moments = this.momentsFor(8);
+    this.moments = this.newMoments();
     this.player = new Player(this, {
       reducedMotion: world.reducedMotion,
       onplay: () => {
@@ -75,17 +75,10 @@ export class PlayableComparison implements Playable {
         reusesRuns: this.info !== null,
       });
       this.info = comparison;
-      this.moments = this.momentsFor(this.moments.columns);
+      this.moments = this.newMoments();
       await this.show(Math.min(at ?? comparison.opensAt, this.lastFrame));
     });
   }
-
-  /** Sets how many offsets fit on one stage. */
-  readonly fit = (columns: number): void => {
-    if (columns === this.moments.columns) return;
-    this.moments = this.momentsFor(columns);
-    void this.show(this.wanted);
-  };
 
   /** Follows an instant that the URL names. */
   follow(at: number | null): void {
@@ -113,9 +106,9 @@ export class PlayableComparison implements Playable {
     return index === 0 ? 0 : Infinity;
   }
 
-  private momentsFor(columns: number): ComparedMoments {
+  private newMoments(): ComparedMoments {
     const info = untrack(() => this.info) ?? { differences: [] };
-    return new ComparedMoments(this.session, { source: this.source, info }, columns);
+    return new ComparedMoments(this.session, { source: this.source, info });
   }
 
   private async highlight(range: { from: number; to: number }): Promise<Pair<string> | null> {

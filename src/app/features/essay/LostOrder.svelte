@@ -2,23 +2,19 @@
 
 <script lang="ts">
   import type { RecordValue } from '#core/log';
+  import { Shapes } from '../../drawing';
+  import { ARTBOARDS } from '../../drawing/layout';
+  import { RECORDS } from '../../drawing/parts';
   import type { Box } from '../../ui/layout/geometry';
 
   /** The place in a log where a saved order should be. */
-  const { order, box }: { order: RecordValue; box: Box } = $props();
+  const { order, box }: { order: RecordValue; box: Box | undefined } = $props();
 </script>
 
-<g data-testid="lost-order" stroke="var(--bad)" stroke-width="2">
-  <rect {...box} rx="6" fill="var(--bad-bg)" stroke-dasharray="5 3" />
-  <text
-    x={box.x + box.width / 2}
-    y={box.y + box.height / 2 + 6}
-    text-anchor="middle"
-    font-size="16"
-    font-weight="700"
-    fill="var(--bad)"
-    stroke="none"
-  >
-    ✗{order}
-  </text>
-</g>
+{#if box !== undefined}
+  {const { x, y, width, height } = $derived(box)}
+  {const art = $derived(ARTBOARDS[height > 40 ? 'wide' : 'tall'])}
+  <g data-testid="lost-order" transform="translate({x + width / 2} {y + height / 2})">
+    <Shapes shapes={RECORDS.lost(art, { key: '', x, y }, { value: `${order}`, epoch: null, width, height }).shapes} />
+  </g>
+{/if}

@@ -69,7 +69,7 @@
     {#if session.failure !== null}
       <p role="alert">{session.failure.reason}</p>
     {:else if moment !== null && size.width > 0}
-      <Stage {moment} {...size} {phone} isStepping={!player.playing && !player.isPaused} />
+      <Stage {moment} {...size} isStepping={!player.playing && !player.isPaused} />
     {/if}
   </div>
   <p

@@ -3,7 +3,7 @@
   import { prefersReducedMotion, Tween } from 'svelte/motion';
   import type { OrderStill } from '#worker/protocol/home';
   import { PlainStage } from '../../drawing';
-  import { cellBox, laneOf, type PlainScene } from '../../drawing/layout';
+  import type { Places } from '../../drawing/layout';
   import { grow } from '../../ui/layout/geometry';
   import LegendButton from '../../ui/LegendButton.svelte';
   import { observeSize } from '../../ui/observe-size';
@@ -67,10 +67,10 @@
               {width}
               {height}
             >
-              {#snippet marks({ layout, columns }: PlainScene)}
-                {const lane = $derived(laneOf(layout, still.order.leader))}
-                {#if lane !== undefined}
-                  <rect {...grow(cellBox(columns, lane, offset), 3)} rx="10" />
+              {#snippet overlay({ log }: Places)}
+                {const slot = $derived(log?.slotOf(still.order.leader, offset))}
+                {#if slot !== undefined}
+                  <rect {...grow(slot, 4)} rx="14" />
                 {/if}
               {/snippet}
             </PlainStage>

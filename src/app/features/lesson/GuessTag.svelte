@@ -8,18 +8,19 @@
     readonly text: string;
     readonly x: number;
     readonly y: number;
+    readonly size: number;
     readonly align: number;
     readonly isFilled: boolean;
   }
-  const { text, x, y, align, isFilled }: Props = $props();
-  const width = $derived(Math.max(24, widthOf({ text, bold: true }) + 16));
+  const { text, x, y, size, align, isFilled }: Props = $props();
+  const width = $derived(Math.max(1.6 * size, widthOf(text, size) + size));
 </script>
 
-<g transform="translate({x - align * width} {y - 11})">
+<g transform="translate({x - align * width} {y - 0.8 * size})">
   <rect
     {width}
-    height="22"
-    rx="11"
+    height={1.6 * size}
+    rx={0.8 * size}
     fill="var(--{isFilled ? 'accent' : 'card'})"
     stroke="var(--ink)"
     stroke-width={isFilled ? 0 : 1.5}
@@ -27,8 +28,8 @@
   />
   <text
     x={width / 2}
-    y="16"
-    font-size="14"
+    y={1.15 * size}
+    font-size={size}
     font-weight="600"
     text-anchor="middle"
     fill="var(--{isFilled ? 'on-accent' : 'ink'})"

@@ -2,18 +2,18 @@
 
 <script lang="ts">
   import type { Invitation } from '#worker/protocol/index';
-  import type { StagePlaces } from '../../drawing/layout';
+  import type { ControlPlace, Places } from '../../drawing/layout';
   import { grow, middleOf } from '../../ui/layout/geometry';
   import ControlIcon from './ControlIcon.svelte';
-  import { CONTROL_SIZE, placeControl } from './layout/invitation';
+  import { placeControl } from './layout/invitation';
 
   /** The control of a lesson's next command. It does what Next does, so the keyboard needs no stop here. */
-  const { places, invitation }: { places: StagePlaces; invitation: Invitation } = $props();
+  const { places, controls, invitation }: { places: Places; controls: readonly ControlPlace[]; invitation: Invitation } = $props();
 
   /** The least height of the area that takes a click, in the stage's units. */
   const TARGET = 48;
-  const { box, hasLabel } = $derived(placeControl(invitation, places.targets()));
-  const iconX = $derived(box.x + (hasLabel ? CONTROL_SIZE.icon / 2 + 2 : box.width / 2));
+  const { box, hasLabel } = $derived(placeControl(invitation, places, controls));
+  const iconX = $derived(box.x + (hasLabel ? box.height / 2 + 2 : box.width / 2));
 
   function press(): void {
     const next = document.getElementById('next-button');
@@ -28,14 +28,14 @@
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
-<g role="button" aria-label={invitation.sentence} data-testid="invited-control" onclick={press}>
+<g role="button" aria-label={hasLabel ? invitation.label : invitation.sentence} data-testid="invited-control" onclick={press}>
   <title>{invitation.sentence}</title>
   <rect class="target" {...grow(box, Math.max(0, TARGET - box.height) / 2)} />
-  <rect class="ring" {...box} rx={box.height / 2} />
-  <rect class="face" {...box} rx={box.height / 2} />
+  <rect class="ring" {...box} rx={box.width > box.height ? 10 : box.height / 2} />
+  <rect class="face" {...box} rx={box.width > box.height ? 10 : box.height / 2} />
   <ControlIcon icon={invitation.icon} x={iconX} y={middleOf(box)} />
   {#if hasLabel}
-    <text x={box.x + CONTROL_SIZE.icon} y={middleOf(box) + 5}>{invitation.label}</text>
+    <text x={box.x + box.height} y={middleOf(box) + 0.36 * places.small} font-size={places.small} aria-hidden="true">{invitation.label}</text>
   {/if}
 </g>
 
@@ -47,8 +47,7 @@
     fill: transparent;
   }
   .face {
-    /* Not the accent, which a leader's number has. */
-    fill: var(--ink);
+    fill: var(--accent);
     stroke: var(--card);
     stroke-width: 1.5;
   }
@@ -61,7 +60,6 @@
   }
   text {
     fill: var(--card);
-    font-size: 14px;
     font-weight: 600;
   }
   @media (hover: hover) {

@@ -10,11 +10,13 @@
   /** A dashed line that is dragged along a log. With `guess`, it stays there. */
   interface Props {
     readonly scale: OffsetScale;
+    /** The size of the words. */
+    readonly size: number;
     readonly guess: number | null;
     readonly sign: string;
     readonly onguess: (offset: number) => void;
   }
-  const { scale, guess, sign, onguess }: Props = $props();
+  const { scale, size, guess, sign, onguess }: Props = $props();
 
   /** The watermark's flag above the row, and the handle below it, can be grabbed too. */
   const REACH = 24;
@@ -60,6 +62,7 @@
     text={guess === null ? `← ${offset} →` : sign + t().guessed(offset)}
     {x}
     y={bottom + 9}
+    {size}
     align={0.5}
     isFilled={guess === null}
   />

@@ -1,11 +1,10 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { intersects, type StagePlaces } from '../../drawing/layout';
+  import type { Places } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
-  import { bottomOf, rightOf, type Box } from '../../ui/layout/geometry';
   import type { ProbeValue } from '#lessons/scenario';
-  import type { QuestionInfo } from '#worker/protocol/index';
+  import type { FrameData, QuestionInfo } from '#worker/protocol/index';
   import GuessTag from './GuessTag.svelte';
   import { gestureOf, offsetScale, replicasOf } from './layout/guess';
   import t from '#texts/lesson';
@@ -14,17 +13,17 @@
   /** Takes a guess on the stage, or shows one as a ghost. The keyboard and screen readers have the list of choices. */
   const {
     places,
+    view,
     question,
     answer,
-  }: { places: StagePlaces; question: QuestionInfo; answer: ProbeValue | null } = $props();
+  }: { places: Places; view: FrameData['view']; question: QuestionInfo; answer: ProbeValue | null } = $props();
   const { session, predictions, prompts } = getRunContext();
 
   /** A smaller replica has room for a sign, but not for words. */
-  const WORDS = { width: 300, height: 50 };
-  const TAG_WIDTH = 120;
+  const WORDS = { width: 300, height: 30 };
   const gesture = $derived(gestureOf(question.about));
   const replicas = $derived(replicasOf(question, places, session.run?.partitions ?? []));
-  const scale = $derived(gesture === 'offset' ? offsetScale(question, places, replicas) : null);
+  const scale = $derived(gesture === 'offset' ? offsetScale(question, { ...places, view }, replicas) : null);
   const isOffered = $derived(gesture === 'offset' ? scale !== null : replicas.length > 0);
   const chosen = $derived([answer ?? predictions.marked].flat());
 
@@ -50,12 +49,6 @@
     return hasWords ? t().leftOut : '✗';
   }
 
-  /** A tag stands on the top edge of its replica, or else in the lower corner. */
-  function isUnderFlag(box: Box): boolean {
-    const edge = { x: rightOf(box) - TAG_WIDTH, y: box.y - 16, width: TAG_WIDTH, height: 22 };
-    return places.flags.some((flag) => intersects(flag, edge));
-  }
-
   function pick(broker: number): void {
     const { marked } = predictions;
     if (gesture === 'leader') prompts.guess(broker);
@@ -73,6 +66,7 @@
   {#if scale !== null}
     <OffsetGuess
       {scale}
+      size={places.small}
       sign={signOf(Number(answer))}
       guess={answer === null ? null : Number(answer)}
       onguess={prompts.guess}
@@ -95,8 +89,9 @@
           <rect x={box.x} y={box.y} width={box.width} height={box.height} rx="10" />
           <GuessTag
             text={words}
-            x={box.x + box.width - 4}
-            y={isUnderFlag(box) ? bottomOf(box) - 20 : box.y - 5}
+            x={box.x + box.width - (hasWords ? 6 * places.small : 4)}
+            y={box.y + box.height - 6}
+            size={places.small}
             align={1}
             isFilled={answer === null && !isChosen}
           />

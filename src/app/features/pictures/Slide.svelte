@@ -8,7 +8,7 @@
   import type { ChartedTry } from '../try-it/figure-data';
   import TryFigure from '../try-it/TryFigure.svelte';
   import { slideLayout } from './layout/slide';
-  import { SLIDE_STAGE } from './slide-moments';
+  import { PROJECTOR_STAGE } from '#present/layout/audience-view';
 
   /** One frame as a single SVG that scales to its container. It is only a picture, so nothing in it takes the focus. */
   interface Props {
@@ -33,23 +33,20 @@
       {#if charted === null}
         <Stage
           {moment}
-          {...SLIDE_STAGE}
+          {...PROJECTOR_STAGE}
           {...figureWording(scenarioId)}
-          {internals}
-          selection={{ kind: 'frame' }}
-          onselect={() => undefined}
         />
       {:else}
         <TryFigure {...charted} {moment} {internals} />
       {/if}
       {#if caption !== null}
         <rect
-          y={SLIDE_STAGE.height}
+          y={PROJECTOR_STAGE.height}
           {width}
-          height={height - SLIDE_STAGE.height}
+          height={height - PROJECTOR_STAGE.height}
           fill="var(--card)"
         />
-        <path d="M0 {SLIDE_STAGE.height}h{width}" stroke="var(--line)" />
+        <path d="M0 {PROJECTOR_STAGE.height}h{width}" stroke="var(--line)" />
       {/if}
       {#each lines as { text, x, y, size, isHeadline }, index (index)}
         <text

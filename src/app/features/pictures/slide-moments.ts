@@ -3,18 +3,7 @@ import type { QuestionInfo, RunInfo, StepInfo } from '#worker/protocol/index';
 import type { Moment } from '../../run/moment';
 import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';
-import { presentationScale, PROJECTOR_STAGE } from '#present/layout/audience-view';
-import { stageColumns } from '../../drawing/layout';
-import { chartedTry, figureMoments, type ChartedTry } from '../try-it/figure-data';
-
-/** A slide's stage is that of a presentation, whatever the size of the window. */
-export const SLIDE_STAGE = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
-
-/** The frames of the open run, with as many offsets as a slide shows. */
-export function slideMoments(session: Session, run: RunInfo): Moments {
-  if (run.kind === 'tryIt') return figureMoments(session, run);
-  return new Moments(session, stageColumns({ ...SLIDE_STAGE, brokers: run.config.brokers }));
-}
+import { chartedTry, type ChartedTry } from '../try-it/figure-data';
 
 export interface LoadedFigure {
   readonly step: StepInfo;

@@ -55,9 +55,6 @@
 <Stage
   {moment}
   {...FIGURE_STAGE}
-  {internals}
-  selection={{ kind: 'frame' }}
-  onselect={() => undefined}
 />
 <rect
   x={FIGURE_STAGE.width}

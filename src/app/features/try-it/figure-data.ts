@@ -1,9 +1,6 @@
 import { series } from '#i18n/words';
 import type { RunInfo, TryChart, TryItInfo } from '#worker/protocol/index';
-import { stageColumns } from '../../drawing/layout';
-import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';
-import { FIGURE_STAGE } from './layout/figure';
 import t from '#texts/try-figure';
 
 /** A Try it at one position, with its chart. */
@@ -30,11 +27,6 @@ export async function chartedTry(
     const { chart } = await session.request({ type: 'tryChart', scenarioId, option });
     if (chart.isComplete) return { tryIt, chart };
   }
-}
-
-/** The frames of an open run, with as many offsets as the figure shows. */
-export function figureMoments(session: Session, { config, runId }: RunInfo): Moments {
-  return new Moments(session, stageColumns({ ...FIGURE_STAGE, brokers: config.brokers }), runId);
 }
 
 /** The switch with its value or with its other options, such as "acks: all"; empty without a switch. */

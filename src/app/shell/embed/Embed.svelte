@@ -3,7 +3,7 @@
   import EmbedWhy from './EmbedWhy.svelte';
   import shellTexts from '#texts/shell';
   import { untrack } from 'svelte';
-  import { stageColumns, phoneStageHeight } from '../../drawing/layout';
+  import { phoneStageHeight } from '../../drawing/layout';
   import MainDiagram from '../MainDiagram.svelte';
   import { startSimulator } from '../../run/worker-client';
   import LiveRegion from '../LiveRegion.svelte';
@@ -156,7 +156,6 @@
     stageWidth = size.width;
     stageHeight = size.height;
     const room = { width: stageWidth, height: stageHeight, phone };
-    void session.fit((brokers) => stageColumns({ ...room, brokers }));
   }
 
   /** Whether the focus was last moved by Tab. After a click, every key of a clicker must still move through the scene. */

@@ -5,7 +5,7 @@
   import AudienceQuestion from '#present/AudienceQuestion.svelte';
   import CaptionBand from '#present/CaptionBand.svelte';
   import { figureWording } from '#present/figure-wording';
-  import { presentationScale, PROJECTOR_STAGE } from '#present/layout/audience-view';
+  import { PROJECTOR_STAGE } from '#present/layout/audience-view';
   import Narration from '#present/Narration.svelte';
   import { answerLine, letterOf } from '#present/stops';
   import { beforeAnswers } from '#app/run/unanswered';
@@ -13,7 +13,6 @@
   import shellTexts from '#texts/shell';
   import type { RunInfo } from '#worker/protocol/index';
   import { Stage } from '../../drawing';
-  import { stageColumns } from '../../drawing/layout';
   import ThinTimeline from '../../drawing/timeline/ThinTimeline.svelte';
   import { getRunContext } from '../../run/context';
   import { observeSize } from '../../ui/observe-size';
@@ -22,11 +21,11 @@
 
   /** An embed that looks like the audience view. Without the caption, the stage fills it. */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
-  const { session, player, caption, detail } = getRunContext();
+  const { session, player, caption } = getRunContext();
   const { scene } = $derived(embedding);
   const hasCaption = $derived(embedding.has('sentence'));
   let screen = $state.raw<{ width: number; height: number }>(PROJECTOR_STAGE);
-  let room = $state.raw<{ width: number; height: number; scale: number } | null>(null);
+  let room = $state.raw<{ width: number; height: number } | null>(null);
   const layout = $derived(projectorLayout(screen));
   const { moment } = $derived(session);
   const { question } = $derived(scene);
@@ -55,9 +54,7 @@
   function resized({ width, height }: { readonly width: number; readonly height: number }): void {
     // A deck hides the slides that are not near the current one.
     if (width === 0 || height === 0) return;
-    const size = { width, height, scale: presentationScale({ width, height }) };
-    room = size;
-    void session.fit((brokers) => stageColumns({ ...size, phone: false, brokers }));
+    room = { width, height };
   }
 </script>
 
@@ -79,10 +76,7 @@
         moment={beforeAnswers(moment, run.questions, question)}
         {...figureWording(run.scenarioId)}
         {...room}
-        phone={false}
-        internals={detail.internals}
-        selection={{ kind: 'frame' }}
-        onselect={() => undefined}
+        artboard="slide"
       />
     {/if}
   </section>

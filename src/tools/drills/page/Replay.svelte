@@ -4,7 +4,7 @@
   import { innerHeight } from 'svelte/reactivity/window';
   import type { Ms } from '#core/ids';
   import type { OpeningRequest } from '#worker/protocol/index';
-  import { phoneStageHeight, stageColumns } from '#app/drawing/layout';
+  import { phoneStageHeight, } from '#app/drawing/layout';
   import { RunTimeline, Stage } from '#app/drawing/index';
   import { createRunContext, getRunContext, setRunContext } from '#app/run/context';
   import { getUiContext } from '#app/ui/context';
@@ -84,8 +84,6 @@
         {moment}
         {width}
         {height}
-        {phone}
-        internals={[]}
         isStepping={!player.playing && !player.isPaused}
         selection={selector.highlighted}
         onselect={selector.activate}

@@ -102,14 +102,14 @@ const wide: Artboard = {
 };
 
 const slide: Artboard = {
-  width: 1280, height: 560, k: 1, small: 18, body: 19, title: 23, isRoomy: true,
+  width: 1280, height: 540, k: 1, small: 18, body: 19, title: 23, isRoomy: true,
   cards: {
     producer: box(12, 68, 212, 340),
-    consumer: box(12, 438, 212, 114),
-    rule: box(256, 438, 700, 114),
-    controller: box(968, 438, 300, 114),
+    consumer: box(12, 420, 212, 114),
+    rule: box(256, 420, 700, 114),
+    controller: box(968, 420, 300, 114),
   },
-  rows: box(268, 68, 808, 348),
+  rows: box(268, 68, 808, 332),
   tallestRow: 110,
   ruler: 48,
   head: { x: 42, radius: 25, textX: 78 },
@@ -122,15 +122,15 @@ const slide: Artboard = {
   ],
   busX: 241,
   railX: 1254,
-  request: { width: 144, height: 56, rest: { x: 1202, y: 403 }, x: 1162 },
+  request: { width: 144, height: 56, rest: { x: 1202, y: 386 }, x: 1162 },
   cluster: {
-    rows: box(12, 84, 1256, 320),
+    rows: box(12, 84, 1256, 302),
     headWidth: 240,
     cards: {
-      producer: box(12, 438, 350, 56),
-      consumer: box(12, 498, 350, 54),
-      rule: box(372, 438, 636, 114),
-      controller: box(1018, 438, 250, 114),
+      producer: box(12, 420, 350, 56),
+      consumer: box(12, 480, 350, 54),
+      rule: box(372, 420, 636, 114),
+      controller: box(1018, 420, 250, 114),
     },
   },
 };

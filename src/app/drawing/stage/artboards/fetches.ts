@@ -52,8 +52,8 @@ export function fetchMarks(content: Content, grid: Grid): { marks: readonly Mark
     // While the user has scrolled back, the ends of the logs are out of view.
     const hasHome = follower.next < first + slots;
     const start = { x: hasHome ? way[0].x + grid.record.width / 2 : grid.edgeX(Infinity), y: way[0].y };
-    // Without a fetch, the wire only reaches the bar's track.
-    const end = own.length > 0 && hasHome ? way[3] : { ...way[3], x: Math.max(way[3].x, grid.edgeX(Infinity)) };
+    // The wire runs along the bar's track only as far as a fetch has taken it, so that it cannot be read as a bar.
+    const end = hasHome && own.some(({ at }) => at === 'receiver') ? way[3] : { ...way[3], x: Math.max(way[3].x, grid.edgeX(Infinity)) };
     const points = [start, way[1], way[2], end];
     wires.set(link.broker, points);
     const [fetch] = own;
@@ -90,7 +90,7 @@ function carrierMarks(fetch: Fetch, way: Way, { grid, source, isCovered }: { gri
   const size = record !== null && stop === 0 ? slot : pill;
   const placing = { ...way[stop], way, stop, opacity: isCovered ? 0 : 1 };
   const target = isDelivered ? undefined : targetOf(fetch, size, { testId: 'fetch', order: ORDER.message, group: 'messages' });
-  const carrier = fetchCarrier(art, { key, ...placing, enters: { ...way[0], stop: 0 }, target }, { ...size, tone: fetch.tone, isStuck: fetch.isStuck, sign: record === null ? fetch.sign : '', epoch: record === null ? fetch.epoch : null });
+  const carrier = fetchCarrier(art, { key, ...placing, enters: { ...way[0], stop: 0 }, target }, { ...size, tone: fetch.tone, isStuck: fetch.isStuck, isBacking: record !== null, sign: record === null ? fetch.sign : '', epoch: record === null ? fetch.epoch : null });
   if (record === null) return [carrier];
   const inset = isDelivered ? 0 : Math.min(8 * k, size.height / 6);
   const copy = { width: stop === 0 ? size.width - inset : Math.min(size.width - inset, Math.max(size.height * 1.3, small * 0.7 * record.value.length + 6)), height: size.height - inset };

@@ -178,10 +178,10 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
 export function keyMarks({ art }: Grid): readonly Mark[] {
   const { small } = art;
   return (['committed', 'uncommitted'] as const).flatMap((state, at) => {
-    const y = small * (1.1 + at * 1.65);
+    const [x, y] = [22 + at * (widthOf(t().committed, small, 500) + 40), 18];
     return [
-      RECORDS[state](art, { key: `key ${state}`, x: 22, y }, { value: '', epoch: 0, width: 18, height: 18 }),
-      label(art, { key: `key ${state} words`, x: 38, y }, [text(t()[state], ORIGIN, small, QUIET)]),
+      RECORDS[state](art, { key: `key ${state}`, x, y }, { value: '', epoch: 0, width: 18, height: 18 }),
+      label(art, { key: `key ${state} words`, x: x + 16, y }, [text(t()[state], ORIGIN, small, QUIET)]),
     ];
   });
 }

@@ -52,6 +52,8 @@ export interface ControlNeeds {
   readonly hasLinks: boolean;
   /** Whether the buttons are for a finger, which no artboard has room for. */
   readonly isForFinger: boolean;
+  /** Whether a broker's buttons have words, as MiniKafka's calls do, which no row has room for. */
+  readonly hasWideButtons?: boolean;
   /** Set for the one control that a lesson asks for, which must not move the logs. */
   readonly isInvitation?: true;
 }

@@ -39,7 +39,7 @@ export function densityOf({ densities }: Artboard, brokers: number): Density {
 }
 
 export function controlsPlace(art: Artboard, brokers: number, needs: ControlNeeds | null): Grid['controls'] {
-  if (needs === null || art.isRoomy !== true || needs.isForFinger) return null;
+  if (needs === null || art.isRoomy !== true || needs.isForFinger || needs.hasWideButtons === true) return null;
   if (!needs.things.some((thing) => thing.startsWith('broker'))) return null;
   // Only the wide artboard has three lines in a row.
   if (brokers <= 3 && art.rows.height >= 440) return 'below';

@@ -62,7 +62,7 @@ function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Ar
 
 /** As many lines as fit, or one in several. */
 function lineShapes({ lines }: RuleCard, room: Box, { k, small, body }: Artboard): Shape[] {
-  const size = lines.length > 3 || room.width < 20 * body ? small : body;
+  const size = lines.length === 1 ? body + k : lines.length > 3 || room.width < 20 * body ? small : body;
   const pitch = 1.36 * size;
   const most = Math.floor((room.height - 6 * k) / pitch);
   const x = room.x + 6 * k;

@@ -1,4 +1,5 @@
 /** The offsets that the stage shows, and each replica's records among them. */
+import { STAGE_COLUMNS } from '#core/limits';
 import type { LogRecord } from '#core/log';
 import { isMissing } from '#core/produce-requests';
 import type { WindowRecord } from '#core/view';
@@ -8,8 +9,6 @@ import { isAbout, isIntroduced } from './attention';
 import type { StoredRecord, Window } from './content';
 import { isDown, type Broker } from './replicas';
 
-/** No artboard shows more offsets than this, and so frames need no more. */
-export const STAGE_COLUMNS = 8;
 /** With a longer value, a track has only four slots, which are wider. */
 const SHORT_VALUE = 4;
 

@@ -69,12 +69,17 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
     // That the leader waits or proposes would be an answer too.
     who: isOpen ? t().whatFollows : deciderText(decision),
     verdict: isOpen ? '?' : verdictText(decision.verdict),
-    tone: isOpen ? 'plain' : VERDICTS[kind][0],
+    tone: isOpen || isIdle(decision) ? 'plain' : VERDICTS[kind][0],
   };
 }
 
 export function factCard(lines: RuleCard['lines']): RuleCard {
   return { terms: [], sign: null, lines, setting: '', who: '', verdict: null, tone: 'plain' };
+}
+
+/** A high watermark that stays is no news while the leader has nothing above it. */
+function isIdle({ positions, verdict }: Decision): boolean {
+  return verdict.kind === 'stays' && positions.length > 0 && positions.every(({ value }) => (value ?? 0) <= verdict.offset);
 }
 
 function canState(frame: FrameData, { verdict, checks }: Decision): boolean {
@@ -106,15 +111,17 @@ function decisionOn({ check, message }: Flight): Decision | null {
 
 /** `known` is how many of MiniKafka's conditions have been evaluated. */
 function valuesOf(
-  { positions, checks, decider, verdict }: Decision,
+  { positions, checks: all, decider, verdict }: Decision,
   { known, isOpen }: { known: number; isOpen: boolean },
 ): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
+  const areConditions = decider === 'cluster' && all.length === ISR_CONDITIONS.length && verdict.kind !== 'lost';
+  // A follower joins the ISR by its first comparison. The second says the same of the leader epoch's start.
+  const checks = verdict.kind === 'proposesAddition' ? all.slice(0, 1) : all;
   const [only, second] = checks;
   if (only !== undefined && second === undefined && 'left' in only)
     return { terms: termsOf(only), sign: SIGNS[only.operator], lines: [] };
   const values = positions.map(({ value }) => value ?? -1);
   const [lowest, highest] = [Math.min(...values), Math.max(...values)];
-  const areConditions = decider === 'cluster' && checks.length === ISR_CONDITIONS.length && verdict.kind !== 'lost';
   return {
     sign: null,
     terms: positions.map((term) => ({

@@ -58,7 +58,7 @@ export interface Placing extends Pose {
   readonly enters?: Pose | undefined;
   readonly target?: Target | undefined;
   /** The room for the page's controls, counted from the mark's position. */
-  readonly control?: ControlPlace;
+  readonly control?: ControlPlace | undefined;
 }
 
 export interface ControlPlace {

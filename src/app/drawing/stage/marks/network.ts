@@ -12,9 +12,9 @@ export interface WireProps extends Pick<Link, 'state' | 'isIdle'> {
 }
 
 function wireShapes({ points, state, isIdle, busy }: WireProps, { k }: Scale): Shape[] {
-  const isOpen = state === 'open';
+  const isOpen = state === 'open' || state === 'slow';
   const stroke = isOpen ? (busy ?? 'wire') : state === 'cut' ? 'bad-mark' : 'warn-mark';
-  const dash = (isOpen && !isIdle) || state === 'slow' ? undefined : `1 ${6.5 * k}`;
+  const dash = isOpen && !isIdle ? undefined : `1 ${6.5 * k}`;
   return [line(points, { stroke, strokeWidth: Math.max(1.6, 2.5 * k), dash }, 14 * k)];
 }
 
@@ -71,13 +71,15 @@ export interface CarrierProps extends Size {
   /** The sign of a response; null for a request, which has the word. */
   readonly sign: string | null;
   readonly epoch: number | null;
+  /** Whether a copy of the records covers it. */
+  readonly isBacking: boolean;
 }
 
 /** A follower's fetch. One that is too small for its word is blank. */
 export const fetchCarrier = explainedMark<CarrierProps>(
   'fetch',
   'flights',
-  ({ tone, isStuck, sign: own, epoch, ...size }, { k, small }) => {
+  ({ tone, isStuck, sign: own, epoch, isBacking, ...size }, { k, small }) => {
     const { width, height } = size;
     const radius = Math.min(height / 2 - 1, 11 * k);
     const hasEpoch = epoch !== null && radius >= 7;
@@ -85,12 +87,12 @@ export const fetchCarrier = explainedMark<CarrierProps>(
     const room = hasEpoch ? width - 2 * radius - 4 : width - 4;
     const fits = height >= small + 2 && widthOf(word, small, 600) <= room;
     return [
-      rect(boxAt(ORIGIN, size), Math.min(height / 2, 13 * k), { fill: 'card', stroke: edgeOf(tone), strokeWidth: tone === 'plain' ? 1.5 : 2, dash: isStuck ? '3 4' : undefined }),
+      rect(boxAt(ORIGIN, size), Math.min(height / 2, 13 * k), { fill: 'card', stroke: edgeOf(tone, isBacking ? 'card' : 'ink2'), strokeWidth: tone === 'plain' ? 1.5 : 2, dash: isStuck ? '3 4' : undefined }),
       text(fits ? word : '', { x: hasEpoch ? -radius : 0, y: -0.5 }, small, { fill: inkOf(tone, 'ink'), anchor: 'middle', room }),
       ...(hasEpoch ? hexagon(epoch, { x: fits && word !== '' ? width / 2 - radius - 4 * k : 0, y: 0 }, radius) : []),
     ];
   },
-  { width: 54, height: 22, tone: 'plain', isStuck: false, sign: null, epoch: null },
+  { width: 54, height: 22, tone: 'plain', isStuck: false, sign: null, epoch: null, isBacking: false },
 );
 
 type RequestLook = Pick<Request, 'tone' | 'isStuck' | 'sign'> & Size;
@@ -127,7 +129,7 @@ export const requestCard = explainedMark<RequestLook & NonNullable<Request['card
     const hasVerdict = verdict === 'check' || verdict === 'cross';
     const corner = { x: box.x + 2 * k, y: box.y + k };
     return [
-      ...raised(box, 12 * k, { fill: 'card', stroke: edgeOf(tone, 'ink'), strokeWidth: 2.2 * k, dash: isStuck ? '4 5' : undefined }, 3 * k),
+      ...raised(box, 12 * k, { fill: 'card', stroke: edgeOf(tone, 'ink'), strokeWidth: 2.2 * k, dash: isStuck && !hasVerdict ? '4 5' : undefined }, 3 * k),
       text(title, { x: left, y: -y }, small, { weight: 700, room: right - left }),
       text(words, { x: left, y }, small, { fill: 'ink2', weight: 500, room: end - left }),
       ...(pitch < radius ? [] : brokers.flatMap((broker, at) => chip(broker, { x: start + (at + 0.5) * pitch, y }, Math.min(radius, pitch / 2)))),

@@ -56,7 +56,7 @@ export function tween(from: readonly Mark[], to: readonly Mark[], timing: Timing
   if (left.size === 0) return marks;
   // A mark that leaves vanishes before its replacement appears.
   const leaving = Array.from(left.values(), (mark) =>
-    withGetter({ ...mark, target: undefined }, 'opacity', () => (mark.opacity ?? 1) * (1 - phase(moving.now(), { from: 0.1, to: 0.4 }))),
+    withGetter({ ...mark, target: undefined, control: undefined }, 'opacity', () => (mark.opacity ?? 1) * (1 - phase(moving.now(), { from: 0.1, to: 0.4 }))),
   );
   return byLayer([...leaving, ...marks]);
 }

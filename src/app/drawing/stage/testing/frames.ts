@@ -15,17 +15,7 @@ import { scriptOf } from '#worker/frames/subject/script';
 import { sharedCommands } from '#worker/scenarios/lesson';
 import { subjectOf } from '#worker/frames/subject/subject';
 import type { FrameData, Subject } from '#worker/protocol/index';
-import type { Moment } from '../../../../run/moment';
-import { motionOf, phaseOf } from '../../../../run/motion';
-import type { Attention } from '../emphasis';
-import { remembering } from '../keyframe';
-import { stageLayout, type StageSize } from '../layout';
-import type { Picture } from '../picture';
-import { contentsOf, pictureBetween, sceneOf, type Scene } from '../scene';
-
-export type Size = Omit<StageSize, 'brokers' | 'hasController'>;
-
-export const DESKTOP: Size = { width: 1366, height: 491 };
+import type { Moment } from '../../../run/moment';
 
 /** Every frame of a scenario, optionally on other brokers or with other commands. */
 export async function framesOf(
@@ -63,7 +53,7 @@ export async function framesOf(
   if (partition !== undefined && track.partitionNames.length > 0)
     track = track.inPartition(partition);
   const all = track.frames({ from: 0, to: track.frameCount });
-  const frames = framesWithPassages(track, all, { columns: 16, script });
+  const frames = framesWithPassages(track, all, { script });
   for (const data of frames) derivations.set(data, () => subjectOf(track, track.frame(data.index)));
   return frames;
 }
@@ -76,9 +66,7 @@ export async function framesOfRun(
 ): Promise<readonly FrameData[]> {
   const track = await openTrack(modelId, config);
   for (const command of commands) track.perform(command);
-  return framesWithPassages(track, track.frames({ from: 0, to: track.frameCount }), {
-    columns: 16,
-  });
+  return framesWithPassages(track, track.frames({ from: 0, to: track.frameCount }), {});
 }
 
 const derivations = new WeakMap<FrameData, () => Subject>();
@@ -97,60 +85,6 @@ export function momentAt(
   const frame = frames.find(matches);
   if (frame === undefined) throw new Error('No frame matches.');
   return { before: frames[frame.index - 1] ?? null, frame, progress };
-}
-
-export type Drawn = Picture & Pick<Scene, 'bar' | 'layout' | 'columns'>;
-
-type Phase = Pick<Moment, 'before' | 'frame'> & { phase: number };
-
-/**
- * A stage of one size, which gives a phase's picture for a share from 0 to 1. After the last phase, the frame is at rest.
- * As on the page, a phase has only one picture, so read it before you ask for the next share.
- */
-export function stageOf(size: Size, attention: Attention = {}) {
-  const byContents = new Map<string, ReturnType<typeof remembering<Scene>>>();
-  return (moment: Phase, isStepping = false): ((share: number) => Drawn) => {
-    const { frame, phase } = moment;
-    const contents = contentsOf(frame, size.internals ?? []);
-    const regions = stageLayout({ ...size, ...contents });
-    const key = JSON.stringify(contents);
-    const sceneAt =
-      byContents.get(key) ?? remembering((keyframe) => sceneOf(keyframe, regions, attention));
-    byContents.set(key, sceneAt);
-    const kind = frame.transition.phases[phase]?.kind;
-    const to = sceneAt(moment, phase, isStepping);
-    const from = kind ? sceneAt(moment, phase - 1, isStepping) : to;
-    let now = 0;
-    let moving: Picture | undefined;
-    return (share) => {
-      now = share;
-      if (share !== 1)
-        moving ??= pictureBetween({ from, to, share: () => now, isLinear: kind === 'countdown' });
-      const picture = (share === 1 ? undefined : moving) ?? to.picture;
-      return { ...picture, bar: to.bar, layout: to.layout, columns: to.columns };
-    };
-  };
-}
-
-/** Like `stageOf` for one phase, but each share gets a picture of its own. */
-export function picturesIn(
-  moment: Phase,
-  size: Size = DESKTOP,
-  { isStepping = false, ...attention }: Attention & { isStepping?: boolean } = {},
-): (share: number) => Drawn {
-  const stage = stageOf(size, attention);
-  return (share) => stage(moment, isStepping)(share);
-}
-
-/** What the stage draws at a moment. */
-export function pictureOf(
-  moment: Moment,
-  size: Size = DESKTOP,
-  selected: number | null = null,
-): Drawn {
-  return picturesIn({ ...moment, phase: phaseOf(moment) }, size, { selected })(
-    motionOf(moment).share,
-  );
 }
 
 /** The frames of a sandbox of `count` brokers, in which a seeded user causes random faults. */
@@ -173,5 +107,10 @@ export async function sandboxFrames(count: number, seed: number): Promise<readon
   const track = await openTrack('kafka', config);
   for (const command of walk(config, wishes).commands) track.perform(command);
   const frames = track.frames({ from: 0, to: Math.min(track.frameCount, 1_500) });
-  return framesWithPassages(track, frames, { columns: 16, script: scriptOf(null, track, 0) });
+  return framesWithPassages(track, frames, { script: scriptOf(null, track, 0) });
+}
+
+/** The frames at which a lesson's steps, or those of a run's story, end. */
+export function stepsIn(frames: readonly FrameData[]): readonly FrameData[] {
+  return frames.filter(({ subject, index }) => subject.isNamed && index > 0);
 }

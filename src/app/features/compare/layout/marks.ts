@@ -1,53 +1,38 @@
-import type { Difference } from '#engine/comparison/difference';
 import type { PartitionView } from '#core/view';
+import type { Difference } from '#engine/comparison/difference';
+import type { Places } from '../../../drawing/layout';
 import { grow, type Box } from '../../../ui/layout/geometry';
-import { boundaryX, cardBox, cellBox, laneOf, type Scene } from '../../../drawing/layout';
-import type { Card } from '../../../drawing/parts';
 
-/** The parts of one run's stage that show a difference, in the stage's units. */
-export function differenceBoxes(
-  difference: Difference,
-  { leader, highWatermark }: PartitionView,
-  { columns, layout, cards }: Scene,
-): readonly Box[] {
-  const headOf = (broker: number | null): readonly Box[] => {
-    const box = laneOf(layout, broker)?.box;
-    return box === undefined ? [] : [grow({ ...box, width: layout.log.x - box.x - 8 }, 1)];
-  };
-  const card = (box: Box): readonly Box[] =>
-    box.width === 0 || !layout.hasCards ? [] : [grow(box, 2)];
+/** The parts of one run's stage that show a difference. In the cluster view, that is always a count on a card. */
+export function differenceBoxes(difference: Difference, partition: PartitionView, places: Places): readonly Box[] {
+  const boxes = ownBoxes(difference, partition, places).filter((box) => box !== undefined);
+  return (boxes.length > 0 ? boxes : [places.cardOf(cardOf(difference)) ?? []].flat()).map((box) => grow(box, 1.5));
+}
+
+function ownBoxes(difference: Difference, { leader, highWatermark }: PartitionView, places: Places) {
+  const { log } = places;
+  if (log === null) return [];
   switch (difference.kind) {
     case 'leader':
     case 'leaderEpoch':
-      return leader === null ? card(cardBox('controller', { layout, cards })) : headOf(leader);
+      return [places.headOf(leader)];
     case 'isr': {
       const [a, b] = difference.sides;
-      return [...a, ...b]
-        .filter((broker) => !a.includes(broker) || !b.includes(broker))
-        .flatMap(headOf);
+      return [...a, ...b].filter((id) => !a.includes(id) || !b.includes(id)).map((id) => places.headOf(id));
     }
     case 'highWatermark': {
-      const lane = laneOf(layout, leader);
-      if (lane === undefined) return card(cardBox('controller', { layout, cards }));
-      const x = boundaryX(columns, highWatermark);
-      return [grow({ x, y: lane.cellY, width: 0, height: columns.cellHeight }, 7)];
+      const slot = log.slotOf(leader, highWatermark);
+      return [slot && grow({ ...slot, x: log.edgeX(highWatermark), width: 0 }, 5)];
     }
-    case 'log': {
-      const lane = laneOf(layout, difference.broker);
-      return lane === undefined ? [] : [grow(cellBox(columns, lane, difference.offset), 5)];
-    }
+    case 'log':
+      return [log.slotOf(difference.broker, difference.offset)];
     default:
-      return card(cardBox(cardOf(difference), { layout, cards }));
+      return [];
   }
-}
-
-/** The same in the cluster view, where a difference is a count on a card. The ring is its border, as cards can touch the edge. */
-export function differenceCards(difference: Difference, cards: readonly Card[]): readonly Box[] {
-  return cards.flatMap((card) => (card.name === cardOf(difference) ? card.box : []));
 }
 
 function cardOf({ kind }: Difference): 'producer' | 'consumer' | 'controller' {
   if (kind === 'response') return 'consumer';
-  const isOfCluster = kind === 'offline' || kind === 'belowMinIsr' || kind === 'underReplicated';
-  return isOfCluster ? 'controller' : 'producer';
+  const ofController = ['offline', 'belowMinIsr', 'underReplicated', 'leader', 'leaderEpoch', 'highWatermark'];
+  return ofController.includes(kind) ? 'controller' : 'producer';
 }

@@ -1,7 +1,7 @@
 /** Where a question is answered on the stage, and where the guess then stays. */
 import type { BrokerId, Offset } from '#core/ids';
-import type { QuestionInfo } from '#worker/protocol/index';
-import { boundaryX, type StagePlaces } from '../../../drawing/layout';
+import type { FrameData, QuestionInfo } from '#worker/protocol/index';
+import type { Places } from '../../../drawing/layout';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 
 type Gesture = 'offset' | 'leader' | 'isr';
@@ -22,7 +22,7 @@ export function gestureOf({ of }: QuestionInfo['about']): Gesture | null {
 /** The replicas that a question is about. None if another partition is open. */
 export function replicasOf(
   { about }: QuestionInfo,
-  places: StagePlaces,
+  places: Places,
   partitions: readonly string[],
 ) {
   return places.replicasOf(('partition' in about ? about.partition : undefined) ?? partitions[0]);
@@ -41,23 +41,23 @@ export interface OffsetScale {
 /** Null where the log is not drawn offset by offset, or one of the choices is out of view. */
 export function offsetScale(
   { about, choices }: QuestionInfo,
-  { columns, view }: StagePlaces,
+  { log, view }: Pick<Places, 'log'> & Pick<FrameData, 'view'>,
   replicas: readonly { brokerId: BrokerId; box: Box }[],
 ): OffsetScale | null {
   const id = 'broker' in about ? about.broker : view.partition.leader;
   const box = replicas.find(({ brokerId }) => brokerId === id)?.box;
   const broker = view.brokers.find(({ brokerId }) => brokerId === id);
-  if (columns === null || box === undefined || broker === undefined) return null;
+  if (log === null || box === undefined || broker === undefined) return null;
+  const { first: min, slots, total } = log;
   const offered = choices.map(({ answer }) => Number(answer));
-  if (!offered.every((offset) => offset >= columns.first && offset <= columns.end)) return null;
-  const min = columns.first;
-  const max = Math.min(columns.end, Math.max(columns.total - 1, ...offered));
-  const xOf = (offset: Offset): number => boundaryX(columns, offset);
+  if (!offered.every((offset) => offset >= min && offset <= min + slots)) return null;
+  const max = Math.min(min + slots, Math.max(total - 1, ...offered));
+  const xOf = (offset: Offset): number => log.edgeX(offset);
   return {
     box,
     start: about.of === 'logEndOffset' ? broker.log.endOffset : broker.highWatermark,
     offsets: Array.from({ length: max - min + 1 }, (_, at) => min + at),
     xOf,
-    offsetAt: (x) => clamp(min + Math.round((x - xOf(min)) / columns.pitch), { min, max }),
+    offsetAt: (x) => clamp(min + Math.round((x - xOf(min)) / (xOf(min + 1) - xOf(min))), { min, max }),
   };
 }

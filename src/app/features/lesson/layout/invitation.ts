@@ -1,95 +1,41 @@
-/** Where the control that a lesson asks for sits. It takes no room of its own, so a lesson has one picture wherever it is shown. */
-import { range, sort } from 'd3';
+/** The control that a lesson asks for is where the sandbox has it. */
+import { thingOf, type ControlledThing } from '#core/control';
 import type { Invitation } from '#worker/protocol/index';
-import { intersects, type ControlTargets } from '../../../drawing/layout';
+import { CONTROL, type ControlNeeds, type ControlPlace, type Places } from '../../../drawing/layout';
 import { widthOf } from '../../../drawing/parts';
-import { bottomOf, boxAt, grow, middleOf, rightOf, square } from '../../../ui/layout/geometry';
-import type { Box, Point, Size } from '../../../ui/layout/geometry';
+import { boxAt, square, type Box } from '../../../ui/layout/geometry';
 
-/** In the stage's units. `icon` and `end` are the room before and after a label, and `compactHeight` is for where room is short. */
-export const CONTROL_SIZE = { height: 32, compactHeight: 24, gap: 8, icon: 32, end: 12 };
-const { height, compactHeight, gap } = CONTROL_SIZE;
-/** The distance between the places that are tried within a row or a card. */
-const PITCH = 4;
-/** The room for the ring around the control. */
-const RING = 4;
-
-interface PlacedControl {
-  readonly box: Box;
-  readonly hasLabel: boolean;
+/** The thing that has the control. A link has its own sign, so its broker only stands in where that is not drawn. */
+function thingFor({ on }: Pick<Invitation, 'on'>): ControlledThing {
+  const broker = on.find((end) => typeof end === 'number');
+  if (broker !== undefined) return thingOf(broker);
+  return on.includes('controller') ? 'controller' : 'producer';
 }
 
-/** A link's control is on its wire. A broker's is next to its number, and any other is at a card. */
+export function needsOf(invitation: Pick<Invitation, 'on'>): ControlNeeds {
+  const things = invitation.on.length === 2 ? [] : [thingFor(invitation)];
+  return { things, producerLines: 1, hasLinks: false, isForFinger: false, isInvitation: true };
+}
+
+/** Where the sandbox shows a thing's controls only after a tap, the icon lies on the corner of that thing. */
 export function placeControl(
-  { on, label }: Pick<Invitation, 'on' | 'label'>,
-  targets: ControlTargets,
-): PlacedControl {
-  const { size, rows, cards, links } = targets;
-  const link = links.find(({ ends }) => on.length === 2 && on.every((end) => ends.includes(end)));
-  if (link) return { box: boxAt(link, square(height)), hasLabel: false };
-
-  const width = CONTROL_SIZE.icon + widthOf({ text: label, bold: true }) + CONTROL_SIZE.end;
-  const [row] = on.flatMap((end) => rows.find(({ brokerId }) => brokerId === end) ?? []);
-  if (row) {
-    const { badge } = row.head;
-    const leftOfBadge = (own: Size) => [
-      { x: badge.x - badge.size - gap - own.width, y: badge.y - own.height / 2 },
-    ];
-    return firstFree({ box: row.box, nearest: badge, around: leftOfBadge }, width, targets);
+  invitation: Pick<Invitation, 'on' | 'label'>,
+  places: Places,
+  controls: readonly ControlPlace[],
+): { box: Box; hasLabel: boolean } {
+  const { on, label } = invitation;
+  const side = Math.min(CONTROL.side, 2 * places.small);
+  const sign = on.length === 2 ? places.signOf(on) : undefined;
+  if (sign !== undefined) return { box: boxAt(sign, square(side)), hasLabel: false };
+  const own = controls.find(({ key }) => key === thingFor(invitation));
+  if (own?.isFree === true) {
+    const width = side + widthOf(label, places.small) + 10;
+    const hasLabel = width <= own.box.width + 30;
+    const least = own.key === 'producer' ? own.box.width : side;
+    return { box: { ...own.box, width: Math.max(least, hasLabel ? width : 0), height: side }, hasLabel };
   }
-
-  const names = on.includes('client') ? ['producer'] : ['controller', 'saved-state', 'producer'];
-  const [card] = names.flatMap((name) => cards.find((each) => each.name === name) ?? []);
-  if (!card)
-    return { box: { x: gap, y: size.height - height - gap, width, height }, hasLabel: true };
-  const { box } = card;
-  const aroundCard = (own: Size) => [
-    { x: box.x + (box.width - own.width) / 2, y: bottomOf(box) + gap },
-    { x: box.x + (box.width - own.width) / 2, y: box.y - gap - own.height },
-    { x: rightOf(box) + gap, y: middleOf(box) - own.height / 2 },
-  ];
-  const nearest = { x: box.x + box.width / 2, y: box.y };
-  return firstFree({ box, nearest, around: aroundCard }, width, targets);
-}
-
-/** The row or the card that has the control. */
-interface Owner {
-  readonly box: Box;
-  /** Within the owner, the control is as near to this point as it can be. */
-  readonly nearest: Point;
-  /** The top left corners to try before any within the owner. */
-  readonly around: (size: Size) => readonly Point[];
-}
-
-/** Tries the control with its label, and then without. If the owner has no room for either, the icon lies on its corner. */
-function firstFree(owner: Owner, width: number, targets: ControlTargets): PlacedControl {
-  const { size, obstacles, rows, cards } = targets;
-  const others = [...rows, ...cards].map(({ box }) => box).filter((box) => box !== owner.box);
-  const isFree = (box: Box): boolean =>
-    Math.min(box.x, box.y, size.width - rightOf(box), size.height - bottomOf(box)) >= 0 &&
-    !others.some((other) => intersects(other, box)) &&
-    !obstacles.some((obstacle) =>
-      intersects(obstacle, grow(box, box.height === compactHeight ? 1 : RING)),
-    );
-  const sizes = [
-    { width, height },
-    square(height),
-    { width, height: compactHeight },
-    square(compactHeight),
-  ];
-  for (const own of sizes) {
-    const corners = [...owner.around(own), ...cornersIn(owner, own)];
-    const box = corners.map((corner) => ({ ...corner, ...own })).find(isFree);
-    if (box) return { box, hasLabel: own.width === width };
-  }
-  return { box: { x: owner.box.x, y: owner.box.y, ...square(compactHeight) }, hasLabel: false };
-}
-
-function cornersIn({ box, nearest }: Owner, own: Size): readonly Point[] {
-  const corners = range(box.x + PITCH, rightOf(box) - own.width, PITCH).flatMap((x) =>
-    range(box.y, bottomOf(box) - own.height, PITCH).map((y) => ({ x, y })),
-  );
-  return sort(corners, ({ x, y }) =>
-    Math.hypot(x + own.height / 2 - nearest.x, y + own.height / 2 - nearest.y),
-  );
+  const head = places.headOf(on.find((end) => typeof end === 'number') ?? null);
+  if (head !== undefined) return { box: boxAt({ x: head.x, y: head.y + head.height / 2 }, square(side)), hasLabel: false };
+  const card = own?.box ?? places.cardOf('producer') ?? { x: side, y: side, width: 0, height: 0 };
+  return { box: boxAt({ x: card.x + card.width * 0.33, y: card.y + card.height }, square(side)), hasLabel: false };
 }

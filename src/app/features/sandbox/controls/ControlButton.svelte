@@ -60,21 +60,15 @@
     width: var(--side);
     padding: 0;
   }
-  .icon:not(.less, .more) {
-    border-radius: 50%;
-  }
   svg {
     flex: none;
     width: 1.15em;
     fill: none;
-    stroke: var(--ink2);
-    stroke-width: 1.9;
+    stroke: var(--ink);
+    stroke-width: 1.7;
     stroke-linecap: round;
     stroke-linejoin: round;
     pointer-events: none;
-  }
-  .power svg {
-    stroke: var(--ok);
   }
   .menu svg {
     stroke-width: 2.3;
@@ -94,7 +88,12 @@
   .choice {
     flex: 1 1 0;
     padding: 0;
-    font-weight: 600;
+    font-weight: 700;
+  }
+  .choice[aria-pressed='true'] {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--on-ink);
   }
   [aria-disabled='true'] {
     background: none;

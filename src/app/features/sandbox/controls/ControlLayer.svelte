@@ -5,12 +5,7 @@
   import { capitalized, nodeNamed } from '#i18n/words';
   import { problemText, resolveProducerSettings } from '#models/kafka/commands/client-settings';
   import type { RunInfo } from '#worker/protocol/index';
-  import {
-    CONTROL,
-    controlSize,
-    type ControlNeeds,
-    type ControlPlace,
-  } from '../../../drawing/layout';
+  import { CONTROL, type ControlPlace } from '../../../drawing/layout';
   import { getRunContext } from '../../../run/context';
   import { shownFrame } from '../../../run/motion';
   import { rememberFocus } from '../../../ui/keep-focus';
@@ -20,24 +15,22 @@
   import ControlButton from './ControlButton.svelte';
   import { controlLinesOf, menuButton, type ControlLine, type Effect } from './control-lines';
   import { controlOf } from './control-of';
-  import { BUTTON } from './stage-controls';
 
   /** The controls over a stage: each thing's in its place, or else next to it after a tap. */
   interface Props {
     readonly run: RunInfo;
-    readonly needs: ControlNeeds;
+    /** In px. */
     readonly places: readonly ControlPlace[];
-    /** Pixels for each unit of the places. */
+    /** The px of one unit of the artboard. */
     readonly scale: number;
     /** False on a projector. */
     readonly hasMenus: boolean;
   }
-  const { run, needs, places, scale, hasMenus }: Props = $props();
+  const { run, places, scale, hasMenus }: Props = $props();
   const context = getRunContext();
   const { session, commands, controls, selector, player, notify } = context;
   const frame = $derived(session.moment && shownFrame(session.moment));
 
-  const side = $derived(controlSize(needs, scale));
   const things = $derived(places.map(({ key }) => key).join());
   const lines = $derived.by(() => {
     const { kinds, nextRequest } = controls;
@@ -75,12 +68,7 @@
   function withMenu({ key, box, isFree }: ControlPlace): readonly ControlLine[] {
     const [first = { id: key, parts: [] }, ...rest] = lines?.get(key) ?? [];
     const { selection, name } = aboutThing(key);
-    const count = (length: number): number =>
-      Math.floor((length + CONTROL.gap + 0.1) / (side + CONTROL.gap));
-    const isFull =
-      isFree &&
-      key !== 'producer' &&
-      (needs.brokers === 'calls' || count(box.width) * count(box.height) <= first.parts.length);
+    const isFull = isFree && key !== 'producer' && box.width < (first.parts.length + 1) * CONTROL.side * scale;
     if (selection === null || !hasMenus || isFull) return [first, ...rest];
     return [{ ...first, parts: [...first.parts, menuButton(selection, name)] }, ...rest];
   }
@@ -99,13 +87,13 @@
       );
     } else if ('menu' in effect) {
       const { right: x, bottom: y } = element.getBoundingClientRect();
-      const top = (element.closest('.controls')?.getBoundingClientRect().top ?? 0) + box.y * scale;
+      const top = (element.closest('.controls')?.getBoundingClientRect().top ?? 0) + box.y;
       controls.opened = null;
       // After a tap, the menu leaves the whole thing in view.
       selector.openMenuOf(effect.menu, {
         x,
         y,
-        ...(!isFree && { top, bottom: top + box.height * scale }),
+        ...(!isFree && { top, bottom: top + box.height }),
       });
     } else {
       const { command } = effect;
@@ -147,10 +135,9 @@
 <div
   class={['controls', { quiet: isQuiet }]}
   data-testid="controls"
-  style:--side="{side * scale}px"
+  style:--side="{CONTROL.side * scale}px"
   style:--gap="{CONTROL.gap * scale}px"
-  style:--finger="{BUTTON.finger}px"
-  style:--type="{Math.max(12, 14 * scale)}px"
+  style:--type="{Math.max(11, 15 * scale)}px"
   onpointerout={() => (isQuiet = false)}
 >
   {#each places as place (place.key)}
@@ -160,10 +147,10 @@
         class={['thing', key.split(' ')[0], !isFree && 'popup']}
         role="group"
         aria-label={capitalized(t().controlsOf(aboutThing(key).name))}
-        style:--x="{place.box.x * scale}px"
-        style:--y="{place.box.y * scale}px"
-        style:--width="{place.box.width * scale}px"
-        style:--height="{place.box.height * scale}px"
+        style:--x="{place.box.x}px"
+        style:--y="{place.box.y}px"
+        style:--width="{place.box.width}px"
+        style:--height="{place.box.height}px"
         {@attach key === controls.opened && holdFocus}
       >
         {#if !isFree && key.startsWith('broker')}
@@ -243,14 +230,21 @@
   .setting {
     gap: 0;
     border-radius: var(--radius-m);
-    background: var(--page);
-    box-shadow: inset 0 0 0 1px var(--socket);
+    background: var(--well);
+  }
+  .isr:not(.popup) .setting {
+    border-radius: var(--side);
+    background: var(--card);
+    box-shadow: inset 0 0 0 2px var(--ok);
+    color: var(--ok);
+    font-weight: 700;
   }
   .setting > :global(button:not(:hover, [aria-pressed='true'])) {
     border-color: transparent;
     background: none;
   }
-  .setting.error {
+  .thing .line.setting.error {
+    color: var(--bad);
     box-shadow: inset 0 0 0 1.5px var(--bad);
     font-weight: 600;
   }
@@ -266,7 +260,7 @@
   }
   /* Under a card or a label, and over the lower part of a row. It never leaves the stage. */
   .popup {
-    --side: var(--finger);
+    --side: 44px;
     --gap: var(--space-1);
     --own-width: 200px;
     z-index: 2;

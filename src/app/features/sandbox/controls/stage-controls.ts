@@ -1,35 +1,41 @@
 /** What a stage needs to know of its controls. The controls themselves load after the first frame. */
 import { MediaQuery } from 'svelte/reactivity';
-import { innerHeight } from 'svelte/reactivity/window';
-import type { ControlKind } from '#core/control';
+import { thingOf, type ControlKind } from '#core/control';
 import { linkOf, type ClusterView } from '#core/view';
 import type { StageControls } from '../../../drawing';
 import type { ControlNeeds } from '../../../drawing/layout';
 import type { RunContext } from '../../../run/context';
 import { shownFrame } from '../../../run/motion';
 
-/** The side of a button for a mouse and for a finger, in px. */
-export const BUTTON = { mouse: 30, finger: 44 };
-
-/** From this height of the window on, in px, a broker's controls stay under its name. */
-const HIGH_WINDOW = 880;
 const touch = new MediaQuery('pointer: coarse');
+
+interface Room extends Pick<ControlNeeds, 'isForFinger'> {
+  /** Whether MiniKafka's calls are on the stage, because there is no side column for them. */
+  readonly hasCalls: boolean;
+}
 
 export function controlNeeds(
   view: ClusterView<unknown>,
   kinds: readonly ControlKind[],
-  window: Pick<ControlNeeds, 'size' | 'isHigh'>,
+  { isForFinger, hasCalls }: Room,
 ): ControlNeeds {
   const { network } = view.capabilities;
   const has = (kind: ControlKind): boolean => kinds.includes(kind);
   // MiniKafka's producer has its leader epoch in the place of the rate.
   const hasRate = has('rate') && (!network || (view.clients?.producers.length ?? 0) > 0);
+  const producerLines = [has('send'), has('acks'), hasRate].filter(Boolean).length;
+  const hasBrokers = network ? has('crash') || has('restart') || has('pause') : hasCalls && has('calls');
   return {
-    ...window,
-    brokers: network ? 'icons' : 'calls',
-    producer: [has('send'), has('acks'), hasRate].filter(Boolean).length,
-    controller: Number(network && has('controller')),
-    hasMinimum: has('minimum'),
+    things: [
+      ...(producerLines > 0 ? (['producer'] as const) : []),
+      ...(has('minimum') ? (['isr'] as const) : []),
+      ...(hasBrokers ? view.brokers.map(({ brokerId }) => thingOf(brokerId)) : []),
+      ...(network && has('controller') ? (['controller'] as const) : []),
+      ...(!network && hasBrokers ? (['calls'] as const) : []),
+    ],
+    producerLines,
+    isForFinger,
+    hasWideButtons: !network,
     hasLinks: network && has('link'),
   };
 }
@@ -37,8 +43,9 @@ export function controlNeeds(
 /** Undefined until there is a frame. `isSmall` is for a window whose targets are a finger's in any case. */
 export function stageControls(
   { session, commands, controls, selector }: RunContext,
-  layer: StageControls['layer'],
+  layer: NonNullable<StageControls['layer']>,
   isSmall: boolean,
+  hasCalls = false,
 ): StageControls | undefined {
   const viewNow = (): ClusterView<unknown> | null =>
     session.moment && shownFrame(session.moment).view;
@@ -47,29 +54,28 @@ export function stageControls(
   return {
     layer,
     needs: controlNeeds(view, controls.kinds, {
-      size: BUTTON[isSmall || touch.current ? 'finger' : 'mouse'],
-      isHigh: (innerHeight.current ?? 0) >= HIGH_WINDOW,
+      isForFinger: isSmall || touch.current,
+      hasCalls,
     }),
-    onlink({ from, to, isolated }, anchor) {
+    onlink({ broker: from, peer: to, isolated }, anchor) {
       if (isolated !== undefined) {
         commands.perform({ type: 'reconnect', node: isolated });
         return;
       }
       const shown = viewNow() ?? view;
-      const [node, peer] = from === 'client' ? [to, from] : [from, to];
       const faults = [linkOf(shown, from, to), linkOf(shown, to, from)].flatMap(
         (link) => link ?? [],
       );
       // Only its zone can restore a link that a zone's fault has broken, which the menu explains.
-      if (node === 'client' || faults.some(({ byZone }) => byZone === true)) {
+      if (faults.some(({ byZone }) => byZone === true)) {
         selector.activate({ kind: 'link', from, to }, anchor);
         return;
       }
       // Not from the table of faults, which would bring every command into the first frame.
       commands.perform(
         faults.length === 0
-          ? { type: 'disconnect', node, peer, holds: true }
-          : { type: 'reconnect', node, peer },
+          ? { type: 'disconnect', node: from, peer: to, holds: true }
+          : { type: 'reconnect', node: from, peer: to },
       );
     },
   };

@@ -11,8 +11,8 @@
  */
 import { wrapText } from '../../../ui/layout/text';
 
-export const FIGURE = { width: 1280, height: 520 } as const;
-export const FIGURE_STAGE = { width: 840, height: FIGURE.height, scale: 1 } as const;
+export const FIGURE = { width: 1280, height: 540 } as const;
+export const FIGURE_STAGE = { width: 840, height: FIGURE.height, artboard: 'half' } as const;
 const PADDING = 18;
 export const PANEL = {
   x: FIGURE_STAGE.width + PADDING,

@@ -1,10 +1,10 @@
-/** In each broker's row, the part of its state that a figure is about. */
+/** For each broker, the part of its state that a figure is about. */
 import type { FrameView } from '#core/view';
 import type { BrokerNote } from '#content/essay/figures';
 import { ORDER } from '#content/lost-order';
 import { quoted, series } from '#i18n/words';
 import type { Story } from '#worker/protocol/essay';
-import type { Wording } from '../../drawing/parts';
+import type { RuleCard, Wording } from '../../drawing/parts';
 import t from '#texts/essay';
 
 const NOTES: Readonly<
@@ -32,39 +32,20 @@ const NOTES: Readonly<
     partition.eligibleLeaderReplicas?.includes(brokerId) === true ? t().eligible : null,
 };
 
-export function brokerNotes(
+export function brokerFacts(
   story: Pick<Story, 'shown' | 'frames' | 'lost' | 'isOverwritten'>,
-): Wording['notes'] {
+): Wording['facts'] {
   const { shown, frames, lost } = story;
   const chosen = Object.entries(NOTES).filter(([name]) => shown.some((each) => each === name));
   return ({ view, index }) =>
     view.brokers
       .filter(({ state }) => state === 'running')
-      .flatMap((broker) => {
+      .flatMap((broker): RuleCard['lines'] => {
         const { brokerId } = broker;
-        const kind = {
-          brokerId,
-          testId: 'broker-note',
-          highlight: 'produce',
-          lasts: 'always',
-        } as const;
-        if (
-          story.isOverwritten &&
-          index === frames.at(-1)?.index &&
-          brokerId === view.partition.leader
-        )
-          return { ...kind, tone: 'bad', wordings: [[t().lost(quoted(lost))]] };
+        const isEnd = story.isOverwritten && index === frames.at(-1)?.index;
+        if (isEnd && brokerId === view.partition.leader)
+          return [{ broker: brokerId, text: t().lost(quoted(lost)), tone: 'bad' }];
         const texts = chosen.flatMap(([, textOf]) => textOf(broker, view) ?? []);
-        // The signs on the links do not tell which end is the one without a network.
-        const isCutOff = view.links.some(
-          ({ from, to, state }) => from === brokerId && to === 'controller' && state === 'cut',
-        );
-        if (texts.length > 0)
-          return {
-            ...kind,
-            tone: 'accent',
-            wordings: isCutOff ? [[...texts, t().cutOff], texts] : [texts],
-          };
-        return isCutOff ? { ...kind, tone: 'bad', wordings: [[t().cutOff]] } : [];
+        return texts.length > 0 ? [{ broker: brokerId, text: texts.join(' · '), tone: 'plain' }] : [];
       });
 }

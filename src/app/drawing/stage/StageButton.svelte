@@ -1,0 +1,130 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import { linkControlId } from '#core/control';
+  import { nodeNamed } from '#i18n/words';
+  import t from '#texts/traffic';
+  import { grow, type Anchor } from '../../ui/layout/geometry';
+  import { linePath } from '../paths';
+  import type { Target } from './marks/mark';
+  import type { StageControls, StageHandlers } from './stage-props';
+
+  /** A click selects the target, toggles its link or opens its partition. The context menu of a link selects it. */
+  interface Props extends Omit<StageHandlers, 'onwindow'> {
+    readonly target: Target;
+    readonly isTabStop: boolean;
+    readonly onlink: StageControls['onlink'];
+  }
+  const { target, isTabStop, selection: chosen, onselect, onpartition, onlink }: Props = $props();
+  const { box, description, selection, opens, testId, group } = $derived(target);
+  const link = $derived(onlink && target.link);
+  const isButton = $derived(opens === undefined ? selection !== null : onpartition !== undefined && target.isQuiet !== true);
+  const isSelected = $derived(
+    selection !== null && chosen !== undefined && Object.entries(selection).every(([name, value]) => Reflect.get(chosen, name) === value),
+  );
+  const name = $derived.by(() => {
+    if (link === undefined) return description;
+    if (link.isolated !== undefined) return t().reconnectNode(nodeNamed(link.isolated));
+    return t()[link.state === 'open' ? 'disconnectLink' : 'reconnectLink'](nodeNamed(link.broker), nodeNamed(link.peer));
+  });
+
+  type On<Kind> = Kind & { currentTarget: SVGElement };
+
+  function press(anchor: Anchor): void {
+    if (link !== undefined) onlink?.(link, anchor);
+    else if (opens !== undefined) onpartition?.(opens);
+    else if (selection !== null) onselect?.(selection, anchor);
+  }
+
+  function anchorOf({ clientX, clientY, currentTarget }: On<MouseEvent>): Anchor {
+    const { top, bottom } = currentTarget.getBoundingClientRect();
+    return { x: clientX, y: clientY, top, bottom };
+  }
+
+  function onclick(event: On<MouseEvent>): void {
+    // The second half of a double click would undo the first.
+    if (link === undefined || event.detail < 2) press(anchorOf(event));
+  }
+
+  /** Down and Up go through a group's targets. Escape and both ends lead back to its first. */
+  function walk(key: string, from: SVGElement): boolean {
+    const all = [...(from.ownerSVGElement?.querySelectorAll<SVGElement>(`[data-group="${group}"]`) ?? [])];
+    const step = { ArrowDown: 1, ArrowUp: -1, Escape: all[0] === from ? undefined : NaN }[key];
+    if (step === undefined || all.length === 0) return false;
+    (all[all.indexOf(from) + step] ?? all[0])?.focus();
+    return true;
+  }
+
+  function onkeydown(event: On<KeyboardEvent>): void {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key === 'Enter' || event.key === ' ') {
+      const { x, width, top, bottom } = event.currentTarget.getBoundingClientRect();
+      if (!event.repeat) press({ x: x + Math.min(width / 2, 120), y: (top + bottom) / 2, top, bottom });
+    } else if (!walk(event.key, event.currentTarget)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+{#if isButton}
+  <g
+    role="button"
+    tabindex={isTabStop ? 0 : -1}
+    aria-label={name}
+    aria-pressed={link === undefined && opens === undefined ? isSelected : undefined}
+    data-control={link && linkControlId(link.broker, link.peer)}
+    data-group={group}
+    data-testid={testId}
+    {onclick}
+    {onkeydown}
+    oncontextmenu={(event) => {
+      if (link === undefined || selection === null) return;
+      event.preventDefault();
+      onselect?.(selection, anchorOf(event));
+    }}
+  >
+    <title>{description}</title>
+    {#if link !== undefined}<path d={linePath(link.wire)} />{/if}
+    <rect {...grow(box, 2)} rx="11" />
+  </g>
+{:else}
+  <!-- The keyboard opens a tile's partition by its heading. -->
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
+  <rect {...box} role="img" aria-label={description} class={{ opens: opens && onpartition }} data-testid={testId} {onclick}>
+    <title>{description}</title>
+  </rect>
+{/if}
+
+<style>
+  g,
+  .opens {
+    cursor: pointer;
+    outline: none;
+  }
+  rect {
+    fill: transparent;
+    stroke-width: 2.5;
+  }
+  path {
+    fill: none;
+    stroke: transparent;
+    stroke-width: 14;
+    stroke-linejoin: round;
+  }
+  @media (hover: hover) {
+    g:hover > rect {
+      stroke: var(--wire);
+    }
+    g:hover > path {
+      stroke: var(--accent);
+      stroke-opacity: 0.2;
+    }
+  }
+  g[aria-pressed='true'] > rect {
+    stroke: var(--ink);
+  }
+  g:focus-visible > rect {
+    stroke: var(--focus, var(--accent));
+    stroke-width: 3.5;
+  }
+</style>

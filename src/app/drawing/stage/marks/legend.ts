@@ -1,0 +1,17 @@
+/** The legend has an entry for each mark that is defined with one. */
+import * as brokers from './brokers';
+import * as logs from './logs';
+import type { Definition, LegendName } from './mark';
+import * as network from './network';
+
+export const LEGEND = [logs, brokers, network]
+  .flatMap((marks) => Object.values<object>(marks))
+  .flatMap((each): Partial<Definition<never>>[] => (typeof each === 'function' ? [each] : Object.values(each)))
+  .flatMap(({ entry }) => entry ?? []);
+
+/** The marks that the page's stages show now; null if the page has no stage. */
+export function marksOnStage(): readonly LegendName[] | null {
+  const stages = [...document.querySelectorAll('svg.stage')].filter((each) => each.getClientRects().length > 0);
+  if (stages.length === 0) return null;
+  return LEGEND.map(({ name }) => name).filter((name) => stages.some((stage) => stage.querySelector(`[data-mark="${name}"]`) !== null));
+}
