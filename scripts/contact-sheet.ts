@@ -22,11 +22,19 @@ const { values, positionals } = parseArgs({
   },
 });
 
-const server = await createServer({ server: { middlewareMode: true, ws: false, watch: null }, appType: 'custom', optimizeDeps: { noDiscovery: true } });
-const { figuresOf } = (await server.ssrLoadModule('/src/app/drawing/stage/testing/contact-sheet.ts')) as {
+const server = await createServer({
+  server: { middlewareMode: true, ws: false, watch: null },
+  appType: 'custom',
+  optimizeDeps: { noDiscovery: true },
+});
+const { figuresOf } = (await server.ssrLoadModule(
+  '/src/app/drawing/stage/testing/contact-sheet.ts',
+)) as {
   figuresOf: (runs: string[], artboard: string, language: string) => Promise<string[]>;
 };
-const figures = (await figuresOf(positionals, values.artboard, values.lang)).filter((_, at) => at % Number(values.every) === 0);
+const figures = (await figuresOf(positionals, values.artboard, values.lang)).filter(
+  (_, at) => at % Number(values.every) === 0,
+);
 await server.close();
 
 const font = (name: string, file: string): string =>
@@ -38,11 +46,18 @@ const style = `${font('Inter', 'inter')} ${font('JetBrains Mono', 'jetbrains-mon
 rmSync(FOLDER, { recursive: true, force: true });
 mkdirSync(FOLDER, { recursive: true });
 const browser = await chromium.launch({ executablePath: requireChromium() });
-const page = await browser.newPage({ viewport: SHEET, colorScheme: values.dark ? 'dark' : 'light' });
-const [width = 0, height = 0] = (/width="(\d+)" height="(\d+)"/.exec(figures[0] ?? '') ?? []).slice(1).map(Number);
+const page = await browser.newPage({
+  viewport: SHEET,
+  colorScheme: values.dark ? 'dark' : 'light',
+});
+const [width = 0, height = 0] = (/width="(\d+)" height="(\d+)"/.exec(figures[0] ?? '') ?? [])
+  .slice(1)
+  .map(Number);
 const count = Math.floor(SHEET.width / (width + 8)) * Math.floor(SHEET.height / (height + 48));
 for (let at = 0; at * count < figures.length; at += 1) {
-  await page.setContent(`<style>${style}</style>${figures.slice(at * count, (at + 1) * count).join('')}`);
+  await page.setContent(
+    `<style>${style}</style>${figures.slice(at * count, (at + 1) * count).join('')}`,
+  );
   await page.locator('body').screenshot({ path: `${FOLDER}/${at + 1}.png` });
 }
 await browser.close();

@@ -66,11 +66,11 @@ async function newReference(stage, id) {
   return { name: id, scenario: id, position: questions[0]?.answeredAt ?? frames.length - 1 };
 }
 
-async function screenshotOf(stage, { name, scenario, position, level = 'basic', theme = 'light' }) {
+async function screenshotOf(stage, { name, scenario, position, theme = 'light' }) {
   try {
     await stage.page.emulateMedia({ colorScheme: theme });
     await stage.open(scenario);
-    return await stage.stageOnly({ position, level });
+    return await stage.stageOnly({ position });
   } catch (error) {
     throw new Error(`${name} (${scenario}, position ${position}): ${error.message}`, {
       cause: error,

@@ -35,18 +35,30 @@
   const wording = $derived(figureWording(session.run?.scenarioId ?? null));
   let width = $state<number>(PROJECTOR_STAGE.width);
   let height = $state<number>(PROJECTOR_STAGE.height);
-  const artboard = $derived(presentedArtboard({ width, height }, { isSmall: phone, hasChart: session.run?.kind === 'tryIt' }));
+  const artboard = $derived(
+    presentedArtboard(
+      { width, height },
+      { isSmall: phone, hasChart: session.run?.kind === 'tryIt' },
+    ),
+  );
   /** A speaker's own run can be changed in front of the audience, unless it is a part of a talk. */
   const controls = $derived(
     isOwn(session.run) && presentation.navigation.state().following === null
-      ? stageControls(context, layer, phone, true)
+      ? stageControls(context, layer, phone)
       : undefined,
   );
   const shown = $derived(moment?.frame);
   const zoom = $derived.by(() => {
     if (presentation.zoom === null || shown === undefined) return WHOLE;
-    const { places, view } = pictureOf({ frame: shown, flights: [], isStop: false }, ARTBOARDS[artboard], {}, controls?.needs);
-    const row = places.replicasOf(shown.partition).find(({ brokerId }) => brokerId === presentation.zoom);
+    const { places, view } = pictureOf(
+      { frame: shown, flights: [], isStop: false },
+      ARTBOARDS[artboard],
+      {},
+      controls?.needs,
+    );
+    const row = places
+      .replicasOf(shown.partition)
+      .find(({ brokerId }) => brokerId === presentation.zoom);
     return row === undefined ? WHOLE : zoomTo(row.box, view, { width, height });
   });
   /** A press that was held points; it does not select what it ends on. */

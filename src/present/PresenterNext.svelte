@@ -11,7 +11,6 @@
 
   /** The picture and the caption of the next step, or a sentence on why there is none. */
   const { preview }: { preview: Preview | string } = $props();
-  const { detail } = getRunContext();
 </script>
 
 <PresenterPane label={t().next}>

@@ -44,7 +44,7 @@ export async function subjectOf(
   session: Session,
 ): Promise<WhatIfSubject> {
   const run = await lookahead.runOf({ scenarioId, beat: beat === TRY_LABEL ? '' : beat });
-  const { frame } = await new Moments(session, 1, run.runId).at(run.steps[0]?.frame ?? 0);
+  const { frame } = await new Moments(session, run.runId).at(run.steps[0]?.frame ?? 0);
   const seen = run.steps.find(({ label }) => label === beat)?.frame ?? run.frames - 1;
   return { run, frame, seen };
 }

@@ -160,7 +160,7 @@ function previewsOf({ id, number, title }: LearnEntry, { run, steps }: ArticleCo
   const moment = steps[0]?.moment ?? null;
   if (moment === null) throw new Error(`${id} has no first figure.`);
   const draw = (label: string, heading: string): string =>
-    stillMarkup(Preview, { moment, internals: run.internals, label, heading }, '');
+    stillMarkup(Preview, { moment, label, heading }, '');
   return {
     [previewOf(id)]: draw(t().lessonOf(number, COURSE.length), title),
     ...(id === SHARED_PREVIEW_LESSON && { [SHARED_PREVIEW]: draw('', t().bookTitle) }),

@@ -8,8 +8,13 @@ export function stillStage(stage: string): string {
     .slice(end)
     .replace(/<text[^>]*><\/text>/g, '')
     .replace(/><\/(rect|path|circle)>/g, '/>')
-    .replace(/ data-[a-z-]+="[^"]*"(?=[^<>]*>)| rotate\(0\)| transform="translate\(0 0\)"| text-anchor="start"/g, '')
-    .replace(/(?<= (?:[xy]|rx|width|height)=")[\d.-]+|(?<=translate\([^)]*)\d+\.\d+/g, (length) => String(Math.round(Number(length))))
+    .replace(
+      / data-[a-z-]+="[^"]*"(?=[^<>]*>)| rotate\(0\)| transform="translate\(0 0\)"| text-anchor="start"/g,
+      '',
+    )
+    .replace(/(?<= (?:[xy]|rx|width|height)=")[\d.-]+|(?<=translate\([^)]*)\d+\.\d+/g, (length) =>
+      String(Math.round(Number(length))),
+    )
     .replace(/(\d\.\d\d)\d+(?=[^<>]*>)/g, '$1');
   return stage.slice(0, end).replace(/ id="[^"]*"/, '') + marks;
 }

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { INTERNALS } from '#core/internals';
   import { Stage } from '#app/drawing/index';
   import { Recording } from './recording.svelte';
   import SubjectFrame from './SubjectFrame.svelte';
@@ -13,13 +12,10 @@
 </script>
 
 <main>
-  {#if typeof recording.shown === 'object'}
+  {#if recording.shown !== undefined}
     <SubjectFrame content={recording.shown} />
   {:else if session.moment !== null}
-    <Stage
-      moment={session.moment}
-      {...recording.size}
-    />
+    <Stage moment={session.moment} {...recording.size} />
   {/if}
 </main>
 

@@ -90,7 +90,7 @@
     <div class="upper" data-stage>
       {#if moment !== null && charted !== undefined && !room.phone}
         <svg viewBox="0 0 {FIGURE.width} {FIGURE.height}" width={room.width} height={room.height}>
-          <TryFigure {...charted} {moment} internals={run?.internals ?? []} />
+          <TryFigure {...charted} {moment} />
         </svg>
       {:else if moment !== null}
         <svg
@@ -115,7 +115,7 @@
               width={(chartHeight * PANEL_WIDTH) / FIGURE.height}
               height={chartHeight}
             >
-              <TryFigure {...charted} {moment} internals={run?.internals ?? []} />
+              <TryFigure {...charted} {moment} />
             </svg>
           </div>
         {/if}

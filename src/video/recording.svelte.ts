@@ -7,7 +7,6 @@ import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import { comparisonSubject, contentLoader, runSubject } from './subject';
 import type { FrameContent, VideoSubject } from './subject';
-import type { DetailLevel } from '#app/run/detail.svelte.ts';
 import type { Session } from '#app/run/session.svelte.ts';
 import type { RunContext } from '#app/run/context';
 import { translated } from '#i18n/texts';
@@ -20,8 +19,8 @@ export class Recording {
   size: FrameFormat = { width: innerWidth, height: innerHeight };
   /** How many of its images the deck that is being exported has. */
   progress = { done: 0, total: 0 };
-  /** A video frame, or the level at which the stage is shown alone. */
-  shown = $state.raw<FrameContent | DetailLevel>();
+  /** A video frame, or nothing while the stage is shown alone. */
+  shown = $state.raw<FrameContent>();
   private load: ReturnType<typeof contentLoader> | undefined;
 
   private readonly session: Session;
@@ -75,9 +74,9 @@ export class Recording {
   }
 
   /** Like `show`, but the stage fills the window, at the scale that the page gives it. */
-  async showStage({ position, level }: { position: number; level: DetailLevel }): Promise<void> {
+  async showStage({ position }: { position: number }): Promise<void> {
     const { session } = this;
-    this.shown = level;
+    this.shown = undefined;
     await session.seek(position);
     if (session.position !== position)
       throw new Error(session.failure?.reason ?? `there is no frame ${position}`);

@@ -74,10 +74,7 @@ function spansOfRun(
   { size, signal }: { size: Size; signal: AbortSignal | undefined },
 ) {
   const area = stageArea(size, run);
-  const movementOf = movementsOn(
-    area,
-    figureWording(run.scenarioId),
-  );
+  const movementOf = movementsOn(area, figureWording(run.scenarioId));
   let before: FrameData | null = null;
   return allPages(Math.min(run.frames, MEASURED_FRAMES_MAX), async ({ from, to }) => {
     signal?.throwIfAborted();

@@ -7,12 +7,8 @@ import { fileStemOf } from '#app/run/file-stem';
 import type { Moment } from '#app/run/moment';
 import type { Session } from '#app/run/session.svelte.ts';
 import lessonEnding from '#texts/lesson-ending';
-import {
-  chartedTry,
-  figureMoments,
-  optionsText,
-  type ChartedTry,
-} from '#app/features/try-it/figure-data';
+import { Moments } from '#app/run/moments';
+import { chartedTry, optionsText, type ChartedTry } from '#app/features/try-it/figure-data';
 import t from '#texts/try-figure';
 import { closingLink, pathOfRun } from './closing-link';
 import type { VideoScript } from './layout/script';
@@ -48,7 +44,7 @@ export async function sweepOf(
     try {
       const tryIt = tryItOf(run);
       if (tryIt === null) throw new Error('No Try it is open.');
-      const moment = await figureMoments(session, run).at(tryIt.frame);
+      const moment = await new Moments(session, run.runId).at(tryIt.frame);
       stills.push({ run, moment, charted: { ...charted, tryIt } });
     } finally {
       await session.request({ type: 'closeRun', runId: run.runId });

@@ -1,6 +1,11 @@
 // The sizes and texts of a drawing, for code that places one or says what it shows.
 export { captionText, withUnitsJoined, type CaptionText } from './caption/layout/caption-text';
-export { ARTBOARDS, artboardFor, stageHeightFor, type ArtboardName } from './stage/artboards/artboards';
+export {
+  ARTBOARDS,
+  artboardFor,
+  stageHeightFor,
+  type ArtboardName,
+} from './stage/artboards/artboards';
 export { CONTROL, type ControlNeeds, type Places } from './stage/artboards/picture';
 export { describeFrame } from './stage/content/describe';
 export type { ControlPlace } from './stage/marks/mark';

@@ -52,7 +52,9 @@ function towards(from: Point, to: Point, length: number): Point {
 
 /** The SVG path through some points, with rounded corners. */
 export function roundedPath(points: Path, radius: number): string {
-  const corners = points.filter((point, at) => at === 0 || distance(points[at - 1] ?? point, point) > 0.01);
+  const corners = points.filter(
+    (point, at) => at === 0 || distance(points[at - 1] ?? point, point) > 0.01,
+  );
   const text = ({ x, y }: Point): string => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;
   return corners
     .map((corner, at) => {

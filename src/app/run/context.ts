@@ -6,7 +6,6 @@ import type { ToastAction } from '../ui/toast.svelte';
 import { Commands } from './commands.svelte';
 import { Controls } from './controls.svelte';
 import { Debriefing } from './debriefing.svelte';
-import { Detail } from './detail.svelte';
 import { Discovery } from './discovery.svelte';
 import { Narrative } from './narrative.svelte';
 import { Prompts } from './prompts.svelte';
@@ -40,7 +39,6 @@ export interface RunContext {
   readonly prompts: Prompts;
   readonly discovery: Discovery;
   readonly diagram: DiagramSetting;
-  readonly detail: Detail;
   readonly runs: RunActions;
   /** The folded parts that are open. They stay open while another tab is shown. */
   readonly openFolds: SvelteSet<FoldId>;
@@ -128,7 +126,6 @@ export function createRunContext(options: RunOptions): RunContext {
     prompts,
     discovery,
     diagram: new DiagramSetting(session),
-    detail: new Detail(session),
     runs: new RunActions(session, player, ui, onopen),
     openFolds: new SvelteSet(),
     notify,

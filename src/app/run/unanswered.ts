@@ -114,7 +114,13 @@ function withoutErrors(frame: FrameData, choices: readonly unknown[]) {
   );
   const promises = frame.produceRequests.promises.filter(({ error }) => !isChoice(error));
   const produceRequests = { ...frame.produceRequests, promises };
-  return { ...frame, isAsked: true as const, transition, produceRequests, subject: { ...frame.subject, events } };
+  return {
+    ...frame,
+    isAsked: true as const,
+    transition,
+    produceRequests,
+    subject: { ...frame.subject, events },
+  };
 }
 
 /** Removes what only the simulator knows of the records: which are lost, and which a consumer could read. */

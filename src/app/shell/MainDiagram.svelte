@@ -37,7 +37,9 @@
   const context = getRunContext();
   const { session, selector, diagram, player, predictions, prompts } = context;
   const controls = $derived(
-    size === 'none' ? invitation && { needs: needsOf(invitation) } : stageControls(context, layer, size === 'large'),
+    size === 'none'
+      ? invitation && { needs: needsOf(invitation) }
+      : stageControls(context, layer, size === 'large'),
   );
   const guess = $derived(
     prompts.question === null ? predictions.played : { question: prompts.question, answer: null },
@@ -72,7 +74,9 @@
     onpartition={(name: string | null) => void session.openPartition(name)}
   >
     {#snippet overlay(places: Places, own: readonly ControlPlace[])}
-      {#if guess !== null && !isOverview}<StageGuess {places} view={shown.frame.view} {...guess} />{/if}
+      {#if guess !== null && !isOverview}
+        <StageGuess {places} view={shown.frame.view} {...guess} />
+      {/if}
       {#if invitation !== undefined}
         {#key invitation.frame}<InvitedControl {places} controls={own} {invitation} />{/key}
       {/if}

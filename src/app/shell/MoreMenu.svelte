@@ -31,7 +31,7 @@
   const { showsRun, runActions, ontour, first }: Props = $props();
   const context = getRunContext();
   const ui = getUiContext();
-  const { commands, diagram, detail } = context;
+  const { commands, diagram } = context;
   const { dialogs, theme } = ui;
   const article = $derived(currentSectionLink(context));
 
@@ -67,10 +67,6 @@
       name: diagram.current === 'stage' ? t().showSpaceTime : t().showStage,
       key: 's',
       perform: diagram.toggle,
-    },
-    {
-      name: detail.level === 'basic' ? t().showInternals : t().hideInternals,
-      perform: () => (detail.level = detail.level === 'basic' ? 'internals' : 'basic'),
     },
     { name: t().runCommand, key: '/', perform: commands.choose.bind(null, null, {}) },
     ...(context.session.run?.commandTypes.includes('runUntil') === true

@@ -21,7 +21,11 @@
 </script>
 
 <div class="room">
-  <div class="stage" data-testid="stage" {@attach observeSize(({ width, height }) => (size = { width, height }))}>
+  <div
+    class="stage"
+    data-testid="stage"
+    {@attach observeSize(({ width, height }) => (size = { width, height }))}
+  >
     {#if moment === null || run === null}
       <p role="status">{t().openingTheCluster}</p>
     {:else}

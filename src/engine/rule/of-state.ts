@@ -52,7 +52,11 @@ export function lowest(decider: Decider, positions: readonly Term[], offset: num
   return { decider, positions: sorted, checks: [], settings: [], verdict: { kind, offset } };
 }
 
-function highWatermarkOf(view: ClusterView<LogEnd>, leader: BrokerView<LogEnd>, own: BrokerInternals): Decision {
+function highWatermarkOf(
+  view: ClusterView<LogEnd>,
+  leader: BrokerView<LogEnd>,
+  own: BrokerInternals,
+): Decision {
   const { brokerId, log, highWatermark: offset } = leader;
   const minIsr = leaderMinIsrOf(own);
   if (own.strictMinIsr === true && own.isr.length < minIsr) {
@@ -80,7 +84,10 @@ function highWatermarkOf(view: ClusterView<LogEnd>, leader: BrokerView<LogEnd>, 
 }
 
 /** The registered leader does not act as one. If it is not running, the controller waits for its session to expire. */
-function absentLeader({ controller, nowMs }: ClusterView<LogEnd>, leader: BrokerView<LogEnd>): Decision {
+function absentLeader(
+  { controller, nowMs }: ClusterView<LogEnd>,
+  leader: BrokerView<LogEnd>,
+): Decision {
   const { brokerId: broker, state } = leader;
   const endsMs = controller?.brokers.find(({ brokerId }) => brokerId === broker)?.sessionEndsMs;
   if (state !== 'running' && controller?.state === 'running' && typeof endsMs === 'number') {

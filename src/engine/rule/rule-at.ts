@@ -25,7 +25,12 @@ const VERDICTS_OF: Partial<Record<Highlight, readonly Verdict['kind'][]>> = {
  * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. If the frame is
  * in a lesson's step, `from` is that step's first frame, and only what was decided since then counts as recent. Of those decisions, one about `topic` comes first.
  */
-export function ruleAt(track: TrackHandle, frame: Frame, from?: FrameIndex, topic?: Highlight): Rule {
+export function ruleAt(
+  track: TrackHandle,
+  frame: Frame,
+  from?: FrameIndex,
+  topic?: Highlight,
+): Rule {
   const { index, commandNumber } = frame;
   const isClock = isWait(track.commands[commandNumber - 1]);
   const since = from ?? (isClock ? index : (track.commandStarts[commandNumber] ?? index));
@@ -35,7 +40,11 @@ export function ruleAt(track: TrackHandle, frame: Frame, from?: FrameIndex, topi
     for (const each of keyEventsIn(step, track.partition).toReversed()) {
       const decision = each.frame >= since && each.frame <= index ? decisionOf(each) : null;
       if (decision && wanted?.includes(decision.verdict.kind))
-        return { ...decision, frame: each.frame, partition: each.partition ?? track.partition ?? 0 };
+        return {
+          ...decision,
+          frame: each.frame,
+          partition: each.partition ?? track.partition ?? 0,
+        };
     }
   }
   let partition = track.partition ?? frame.event.partition ?? 0;

@@ -5,7 +5,9 @@ import type { BrokerId, EndPoint, Ms } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import { isReplicaOffline } from '#core/log-dir-view';
 import { slice } from '#core/vector';
-import { brokerOf, countedFollowers,
+import {
+  brokerOf,
+  countedFollowers,
   establishedLeader,
   linkOf,
   type BrokerInternals,

@@ -2,7 +2,11 @@ import { ARTBOARDS, artboardFor, viewBoxOf, type ArtboardName } from '#app/drawi
 import { clamp, grow, type Box, type Size } from '#app/ui/layout/geometry';
 
 /** The stage on a 1280x720 screen. */
-export const PROJECTOR_STAGE = { width: ARTBOARDS.slide.width, height: ARTBOARDS.slide.height, artboard: 'slide' } as const;
+export const PROJECTOR_STAGE = {
+  width: ARTBOARDS.slide.width,
+  height: ARTBOARDS.slide.height,
+  artboard: 'slide',
+} as const;
 /** The stage's share of the screen's height. The caption has the rest. */
 export const STAGE_SHARE = PROJECTOR_STAGE.height / 720;
 /** Enlarges the smallest type beside the stage from 14 px to 20 px. */
@@ -17,7 +21,10 @@ export function presentationScale(size: Size): number {
 }
 
 /** Beside a chart, an audience needs the larger words of an artboard without the rule card. */
-export function presentedArtboard(room: Size, { isSmall, hasChart }: { isSmall: boolean; hasChart: boolean }): ArtboardName {
+export function presentedArtboard(
+  room: Size,
+  { isSmall, hasChart }: { isSmall: boolean; hasChart: boolean },
+): ArtboardName {
   if (isSmall) return artboardFor(room);
   return hasChart ? 'half' : 'slide';
 }
@@ -37,6 +44,11 @@ export function zoomTo(row: Box, view: Box, room: Size): Zoom {
   const scale = room.width / all.width;
   const box = grow(row, ZOOM_MARGIN);
   const times = clamp(Math.min(all.width / box.width, all.height / box.height), { min: 1, max: 3 });
-  const shift = (middle: number, side: number): number => clamp(side / 2 - middle * scale * times, { min: side - side * times, max: 0 });
-  return { times, x: shift(box.x + box.width / 2 - all.x, room.width), y: shift(box.y + box.height / 2 - all.y, room.height) };
+  const shift = (middle: number, side: number): number =>
+    clamp(side / 2 - middle * scale * times, { min: side - side * times, max: 0 });
+  return {
+    times,
+    x: shift(box.x + box.width / 2 - all.x, room.width),
+    y: shift(box.y + box.height / 2 - all.y, room.height),
+  };
 }

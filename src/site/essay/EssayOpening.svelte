@@ -45,7 +45,10 @@
             <PlainStage frame={alone} width={362} height={120}>
               {#snippet overlay({ log }: Places)}
                 {#each lost as order, at (order)}
-                  <LostOrder {order} box={log?.slotOf(server?.brokerId ?? null, stored.length + at)} />
+                  <LostOrder
+                    {order}
+                    box={log?.slotOf(server?.brokerId ?? null, stored.length + at)}
+                  />
                 {/each}
               {/snippet}
             </PlainStage>

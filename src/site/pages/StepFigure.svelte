@@ -1,17 +1,16 @@
 <script lang="ts">
   import FigureStage from '#app/features/article/FigureStage.svelte';
   import type { Moment } from '#app/run/moment';
-  import type { RunInfo } from '#worker/protocol/index';
   import type { ArticleStep } from '../reader';
   import Figure from './Figure.svelte';
 
   /** A step's picture in both forms, of which the styles show one. */
-  const { run, step, href }: { run: RunInfo; step: ArticleStep; href: string } = $props();
+  const { step, href }: { step: ArticleStep; href: string } = $props();
 </script>
 
 {#snippet forms(moment: Moment)}
-  <div class="wide"><FigureStage {run} {moment} form="wide" /></div>
-  <div class="narrow"><FigureStage {run} {moment} form="narrow" /></div>
+  <div class="wide"><FigureStage {moment} form="wide" /></div>
+  <div class="narrow"><FigureStage {moment} form="narrow" /></div>
 {/snippet}
 
 {#if step.moment !== null}

@@ -31,7 +31,7 @@
   {#if asks || problem !== ''}
     {#if problem !== ''}<p class="problem" lang={foreign(run.language)}>{problem}</p>{/if}
     {#each step.questions as question (question.commandNumber)}<ArticleQuestion {question} />{/each}
-    <StepFigure {run} {step} {href} />
+    <StepFigure {step} {href} />
     <div class="verdicts" role="status">
       {#each step.questions as question (question.commandNumber)}
         {#each question.choices as { answer }, choice (choice)}
@@ -44,7 +44,7 @@
     <div data-answer>{@render text()}</div>
   {:else}
     {@render text()}
-    <StepFigure {run} {step} {href} />
+    <StepFigure {step} {href} />
   {/if}
 </section>
 

@@ -11,7 +11,7 @@
 
   /** A Try it at its first position, with its whole chart. */
   const { tryIt, href }: { tryIt: ArticleTry; href: string } = $props();
-  const { run, info, moment, chart } = $derived(tryIt);
+  const { info, moment, chart } = $derived(tryIt);
   const SIZE = { width: 380, height: 240 };
   const layout = $derived(
     chartLayout({ ...info, ...SIZE, series: chart.series, including: 0, format: valueText }),
@@ -19,7 +19,7 @@
 </script>
 
 <Figure name={info.question} {href} isTryIt>
-  <TryLayout {run} {moment} headline={info.result.headline}>
+  <TryLayout {moment} headline={info.result.headline}>
     <div class="chart">
       <p>{info.outcome.label}</p>
       <svg

@@ -46,7 +46,10 @@ export function stageArea({ width, height }: Size, run: RunInfo | null): StageAr
     width: free.width,
     height: stageHeight,
     phone: true,
-    artboard: artboardFor({ width: VERTICAL.phoneWidth, height: (stageHeight * VERTICAL.phoneWidth) / free.width }),
+    artboard: artboardFor({
+      width: VERTICAL.phoneWidth,
+      height: (stageHeight * VERTICAL.phoneWidth) / free.width,
+    }),
     unit: Math.min(free.width, (free.height * 9) / 16) / VERTICAL.units,
     margin: {
       top: top * height,

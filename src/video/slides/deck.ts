@@ -5,7 +5,6 @@ import type { RunInfo } from '#worker/protocol/index';
 import { Moments } from '#app/run/moments';
 import { Session } from '#app/run/session.svelte.ts';
 import type { Simulator } from '#app/run/simulator';
-import { figureMoments } from '#app/features/try-it/figure-data';
 import { legsOf, longestMovementMs } from '#present/legs';
 import type { StepReference } from '#present/lookahead';
 import t from '#texts/slides';
@@ -87,7 +86,7 @@ export class Deck {
 
   /** Loads all that `SubjectFrame` needs to draw a press at rest, or at a position of its movement. */
   contentLoader({ run, charted, shown: rest }: Press, format: FrameFormat) {
-    const moments = run && this.momentsOf(run, format);
+    const moments = run && new Moments(this.session, run.runId);
     const scenario = { id: run?.scenarioId ?? '', number: '', title: this.title, summary: '' };
     return async (shown = rest): Promise<FrameContent> => ({
       ...format,
@@ -96,11 +95,6 @@ export class Deck {
       scenario,
       shown,
     });
-  }
-
-  private momentsOf(run: RunInfo, format: FrameFormat): Moments {
-    if (run.kind === 'tryIt') return figureMoments(this.session, run);
-    return new Moments(this.session, run.runId);
   }
 
   private readonly open = (step: StepReference): Promise<RunInfo> => {

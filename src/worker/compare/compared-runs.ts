@@ -1,6 +1,5 @@
 import type { Command } from '#core/command';
 import type { CommandNumber } from '#core/ids';
-import type { Internal } from '#core/internals';
 import type { ClusterConfig } from '#core/model';
 import {
   alignByCommands,
@@ -47,7 +46,6 @@ export interface ComparedRuns {
   readonly instants: readonly Instant[];
   /** Returns the comparison's texts in the language that is chosen at the time of the call. */
   readonly texts: () => ComparedTexts;
-  readonly internals: readonly Internal[];
   readonly focus?: Difference['kind'];
   readonly kip?: Comparison;
   readonly differsFromLink?: boolean;
@@ -82,7 +80,6 @@ async function twoVersions({ scenarios }: Context, id: string): Promise<Compared
       names: mapPair(sides, ({ name }) => productName(name.replace(/\d/, 'Kafka $&'))),
       outcomes: mapPair(sides, ({ outcome }) => outcome),
     }),
-    internals: (await scenarios.find(kip.scenarioId))?.internals ?? [],
     kip,
   };
 }
@@ -120,7 +117,7 @@ async function twoModels(id: string): Promise<ComparedRuns> {
       })),
     };
   };
-  return { tracks, instants, texts, internals: [], focus: pair.focus };
+  return { tracks, instants, texts, focus: pair.focus };
 }
 
 async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRuns> {
@@ -134,7 +131,6 @@ async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRun
       title: t().twoRuns(a.title(), b.title()),
       names: namesByTitle([a.title(), b.title()]),
     }),
-    internals: a.internals,
     differsFromLink: a.isDifferent || b.isDifferent,
   };
 }
@@ -144,7 +140,7 @@ async function twoConfigurations(
   id: string,
   changes: SettingChanges,
 ): Promise<ComparedRuns> {
-  const { run, track, title, internals, isDifferent } = await comparedRun(context, id);
+  const { run, track, title, isDifferent } = await comparedRun(context, id);
   const changed = await withProgress(
     replayWith(await loadModel(run.modelId), track, changes, { checksMessages: true }),
     worker().replaying(isolate(run.title)),
@@ -157,7 +153,6 @@ async function twoConfigurations(
       const names = namesBySetting(tracks, changes);
       return { title: t().changedRun(title(), names[1].name), names };
     },
-    internals,
     differsFromLink: isDifferent,
     hitsOtherMessages: messagesHit(changed) !== messagesHit(track),
   };
@@ -182,7 +177,6 @@ async function comparedRun(context: Context, id: string) {
       run,
       track,
       title: () => run.title,
-      internals: scenario?.internals ?? [],
       isDifferent,
     };
   }
@@ -191,12 +185,10 @@ async function comparedRun(context: Context, id: string) {
   });
   if (found === null) throw cannotCompare(t().unknownRun(id));
   const { run, track } = found;
-  const internals = (await context.scenarios.find(run.scenarioId))?.internals ?? [];
   return {
     run,
     track,
     title: () => context.repository.titleOf(run),
-    internals,
     isDifferent: false,
   };
 }

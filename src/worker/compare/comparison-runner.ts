@@ -52,7 +52,7 @@ export class ComparisonRunner {
     if (!reusesRuns) this.current = null;
     const current = await this.comparisonOf(source);
     const { runs } = current;
-    const { tracks, instants, internals, kip } = runs;
+    const { tracks, instants, kip } = runs;
     const { title, names, outcomes, steps = [] } = runs.texts();
     const harms = outcomes === undefined ? compareRuns(tracks) : null;
     current.found ??= await withProgress(
@@ -76,7 +76,6 @@ export class ComparisonRunner {
       opensAt: (harms && firstStopOf(harms, stops)) ?? opensAt,
       differences: stops,
       steps,
-      internals,
       kip: kip === undefined ? null : summaryOf(kip),
       differsFromLink: runs.differsFromLink === true,
       hitsOtherMessages: runs.hitsOtherMessages === true,

@@ -47,7 +47,12 @@ export interface FrameOptions {
 export function frameData(
   track: TrackHandle,
   frame: Frame,
-  { columns: asked = STAGE_COLUMNS, heldAt: heldByUser, script = NO_SCRIPT, pinnedMetrics = [] }: FrameOptions,
+  {
+    columns: asked = STAGE_COLUMNS,
+    heldAt: heldByUser,
+    script = NO_SCRIPT,
+    pinnedMetrics = [],
+  }: FrameOptions,
 ): FrameData {
   const group = track.partitionNames.length === 0 ? null : groupAround(track, frame.index);
   const whole = showsWholeCluster(track) ? group : null;
@@ -107,7 +112,12 @@ export function frameData(
     startMs: startMsOf(track),
     transition: script.drawn ? withFlights(transition, script.drawn) : transition,
     ...(hurry !== undefined && { hurry }),
-    rule: ruleAt(track, shown, (step ?? script.plan.stepAt(frame.index))?.firstFrame, step && subject.highlights[0]),
+    rule: ruleAt(
+      track,
+      shown,
+      (step ?? script.plan.stepAt(frame.index))?.firstFrame,
+      step && subject.highlights[0],
+    ),
     statuses:
       whole === null
         ? statusesIn(frame.after, [frame.event, ...subject.events])

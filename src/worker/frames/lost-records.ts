@@ -26,7 +26,8 @@ export function lostRecordsOf(clients: ClientsView | undefined): FrameData['lost
   const { tallied, scoreboard } = clients ?? {};
   const count = scoreboard?.lost ?? 0;
   if (tallied === undefined || count === 0) return NONE;
-  if (known.length !== count || !known.every((id) => isLostAt(tallied, id))) known = newestLost(tallied, count);
+  if (known.length !== count || !known.every((id) => isLostAt(tallied, id)))
+    known = newestLost(tallied, count);
   return {
     count,
     values: known.map((id) => at(tallied, id)?.value ?? null),

@@ -1,5 +1,4 @@
 import type { BrokerId, Ms, Offset } from '#core/ids';
-import type { Internal } from '#core/internals';
 import type { Scoreboard } from '#core/scoreboard';
 import type { Pair } from '#engine/comparison/axis';
 import type { DifferencesAt } from '#engine/comparison/differences';
@@ -58,7 +57,6 @@ export interface ComparisonInfo {
   readonly differences: readonly DifferencesAt[];
   /** The labelled steps by which the runs are aligned; empty if they are aligned by cluster time. `at` is the index of an instant. */
   readonly steps: readonly { readonly label: string; readonly name: string; readonly at: number }[];
-  readonly internals: readonly Internal[];
   /** The comparison's entry on the KIP page; null if that page does not list it. */
   readonly kip: ComparisonSummary | null;
   /** Whether a run that came with a link gives a different result here than the link's sender saw. */

@@ -1,5 +1,4 @@
 import type { Capabilities } from '#core/capabilities';
-import type { Internal } from '#core/internals';
 import type { Command, CommandType } from '#core/command';
 import type { SimulationEvent } from '#core/event';
 import type { History } from '#core/history';
@@ -245,8 +244,6 @@ interface AnyRun {
   readonly otherSettings?: readonly OtherSetting[];
   /** The sources that the scenario is based on; empty if the run's configuration differs from the scenario's. */
   readonly sources: readonly Source[];
-  /** The internal details of Kafka that the scenario is about; empty for a run without a scenario. */
-  readonly internals: readonly Internal[];
   readonly invariants: readonly InvariantInfo[];
   readonly forkedFrom: {
     readonly runId: string;
@@ -429,7 +426,11 @@ export interface FrameData {
   readonly held: { readonly from: Offset; readonly to: Offset } | null;
   readonly produceRequests: ProduceWindow;
   /** The simulated producers' lost records, with the values of the newest. `isRange` if they were sent one after the other. */
-  readonly lost: { readonly count: number; readonly values: readonly RecordValue[]; readonly isRange: boolean };
+  readonly lost: {
+    readonly count: number;
+    readonly values: readonly RecordValue[];
+    readonly isRange: boolean;
+  };
   /** The total time for which a consumer of this partition has been stuck. */
   readonly stuckMs: Ms;
   /** For each pair of brokers whose logs diverge, the first offset at which they differ. */

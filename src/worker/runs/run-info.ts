@@ -70,7 +70,6 @@ export function runInfo(
     otherSettings: otherSettingsOf(track),
     hasTryIt: scenario?.tryIt !== undefined,
     sources: lesson.sources,
-    internals: taught?.internals ?? [],
     invariants: track.invariants.map(({ id, statement, source }) => {
       const invariant = { id, statement: statement(), source };
       const [first, ...later] = violationsOf(track, id).map((violation) => ({

@@ -17,7 +17,17 @@
     readonly testId?: string | undefined;
     readonly children?: Snippet;
   }
-  const { marks, viewBox, width, height, description, id, isInteractive = false, testId, children }: Props = $props();
+  const {
+    marks,
+    viewBox,
+    width,
+    height,
+    description,
+    id,
+    isInteractive = false,
+    testId,
+    children,
+  }: Props = $props();
 </script>
 
 <svg
@@ -30,7 +40,13 @@
   aria-label={description}
   data-testid={testId}
 >
-  <g aria-hidden="true" pointer-events="none" fill="none" stroke-linecap="round" stroke-linejoin="round">
+  <g
+    aria-hidden="true"
+    pointer-events="none"
+    fill="none"
+    stroke-linecap="round"
+    stroke-linejoin="round"
+  >
     {#each marks as mark (mark.key)}
       {const { opacity = 1, scale = 1 } = $derived(mark)}
       <g

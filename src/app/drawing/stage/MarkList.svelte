@@ -20,7 +20,14 @@
   {#each new Set([...found, ...names]) as name (name)}
     <li class="option">
       <span inert aria-hidden="true">
-        <svg width="64" height="42" viewBox="-32 -21 64 42" fill="none" stroke-linecap="round" stroke-linejoin="round">
+        <svg
+          width="64"
+          height="42"
+          viewBox="-32 -21 64 42"
+          fill="none"
+          stroke-linecap="round"
+          stroke-linejoin="round"
+        >
           <Shapes shapes={LEGEND.find((entry) => entry.name === name)?.shapes() ?? []} />
         </svg>
       </span>

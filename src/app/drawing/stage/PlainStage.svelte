@@ -23,9 +23,17 @@
   const to = $derived(plainPicture(frame));
   const isOver = $derived(change === 1 || previous === null);
   const from = $derived(isOver || previous === null ? to : plainPicture(previous));
-  const marks = $derived(marksBetween(from, to, ARTBOARDS.plain, { share: () => change, isLinear: true }));
+  const marks = $derived(
+    marksBetween(from, to, ARTBOARDS.plain, { share: () => change, isLinear: true }),
+  );
 </script>
 
-<Drawing {marks} viewBox={viewBoxOf(to.view, { width, height })} {width} {height} description={frame.sentence}>
+<Drawing
+  {marks}
+  viewBox={viewBoxOf(to.view, { width, height })}
+  {width}
+  {height}
+  description={frame.sentence}
+>
   {@render overlay?.(to.places)}
 </Drawing>

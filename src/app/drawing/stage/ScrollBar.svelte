@@ -39,7 +39,14 @@
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    const step = { ArrowLeft: -1, ArrowRight: 1, PageUp: 1 - slots, PageDown: slots - 1, Home: -total, End: total }[event.key];
+    const step = {
+      ArrowLeft: -1,
+      ArrowRight: 1,
+      PageUp: 1 - slots,
+      PageDown: slots - 1,
+      Home: -total,
+      End: total,
+    }[event.key];
     if (step === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     event.stopPropagation();

@@ -33,7 +33,10 @@
       font-size={shape.size}
       font-weight={shape.weight}
       text-anchor={shape.anchor}
-      fill={colour(shape.fill)}>{shape.text}</text>
+      fill={colour(shape.fill)}
+    >
+      {shape.text}
+    </text>
   {:else if shape.kind === 'ring'}
     <circle
       r={shape.radius}
@@ -45,7 +48,11 @@
   {:else}
     <path
       d={shape.kind === 'line' ? roundedPath(shape.points, shape.radius) : shape.d}
-      transform={shape.kind === 'line' ? undefined : `translate(${shape.x} ${shape.y}) rotate(${shape.angle}) scale(${shape.size / 24})`}
+      transform={
+        shape.kind === 'line'
+          ? undefined
+          : `translate(${shape.x} ${shape.y}) rotate(${shape.angle}) scale(${shape.size / 24})`
+      }
       fill={colour(shape.fill)}
       stroke={colour(shape.stroke)}
       stroke-width={shape.strokeWidth}

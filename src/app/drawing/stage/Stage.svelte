@@ -12,7 +12,18 @@
   import { controlPlaces, viewBoxOf } from './view-box';
 
   /** One partition, or all of them in the cluster view. The picture is a pure function of the moment. */
-  const { moment, width, height, artboard, isStepping = false, isOverview = false, wording, overlay, controls, ...handlers }: StageProps = $props();
+  const {
+    moment,
+    width,
+    height,
+    artboard,
+    isStepping = false,
+    isOverview = false,
+    wording,
+    overlay,
+    controls,
+    ...handlers
+  }: StageProps = $props();
   const id = $props.id();
 
   /** Returns the previous object for every unchanged part of a value, so that nothing is laid out again. */
@@ -20,9 +31,13 @@
   const frame = $derived(moment.frame);
   const art = $derived(ARTBOARDS[artboard ?? artboardFor({ width, height })]);
   const needs = $derived(keep('needs', controls?.needs ?? null));
-  const selected = $derived(handlers.selection?.kind === 'message' ? handlers.selection.message : null);
+  const selected = $derived(
+    handlers.selection?.kind === 'message' ? handlers.selection.message : null,
+  );
   // Remembered pictures have words, so they last only as long as the language.
-  const attention = $derived(keep('attention', { isOverview, selected, wording, language: chosen().language }));
+  const attention = $derived(
+    keep('attention', { isOverview, selected, wording, language: chosen().language }),
+  );
   const pictureAt = $derived(picturesOn(art, attention, needs));
 
   const phase = $derived(phaseOf(moment));
@@ -34,7 +49,10 @@
     const to = pictureAt(moment, phase, isStepping);
     if (kind === undefined) return { picture: to, marks: marksAtRest(to, art) };
     const from = pictureAt(moment, phase - 1, isStepping);
-    return { picture: to, marks: marksBetween(from, to, art, { share: () => share, isLinear: kind === 'countdown' }) };
+    return {
+      picture: to,
+      marks: marksBetween(from, to, art, { share: () => share, isLinear: kind === 'countdown' }),
+    };
   });
   const viewBox = $derived(keep('view', viewBoxOf(picture.view, { width, height })));
   const scale = $derived(width / viewBox.width);
@@ -51,7 +69,12 @@
   testId={frame.cluster === undefined ? undefined : 'cluster-view'}
 >
   {#if handlers.onselect !== undefined}
-    <Targets {marks} stageId={id} {...handlers} onlink={needs?.hasLinks === true ? controls?.onlink : undefined} />
+    <Targets
+      {marks}
+      stageId={id}
+      {...handlers}
+      onlink={needs?.hasLinks === true ? controls?.onlink : undefined}
+    />
   {/if}
   {@render overlay?.(picture.places, controlPlaces(marks, { x: 0, y: 0 }, 1))}
 </Drawing>

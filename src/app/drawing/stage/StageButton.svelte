@@ -18,14 +18,21 @@
   const { target, isTabStop, selection: chosen, onselect, onpartition, onlink }: Props = $props();
   const { box, description, selection, opens, testId, group } = $derived(target);
   const link = $derived(onlink && target.link);
-  const isButton = $derived(opens === undefined ? selection !== null : onpartition !== undefined && target.isQuiet !== true);
+  const isButton = $derived(
+    opens === undefined ? selection !== null : onpartition !== undefined && target.isQuiet !== true,
+  );
   const isSelected = $derived(
-    selection !== null && chosen !== undefined && Object.entries(selection).every(([name, value]) => Reflect.get(chosen, name) === value),
+    selection !== null &&
+      chosen !== undefined &&
+      Object.entries(selection).every(([name, value]) => Reflect.get(chosen, name) === value),
   );
   const name = $derived.by(() => {
     if (link === undefined) return description;
     if (link.isolated !== undefined) return t().reconnectNode(nodeNamed(link.isolated));
-    return t()[link.state === 'open' ? 'disconnectLink' : 'reconnectLink'](nodeNamed(link.broker), nodeNamed(link.peer));
+    return t()[link.state === 'open' ? 'disconnectLink' : 'reconnectLink'](
+      nodeNamed(link.broker),
+      nodeNamed(link.peer),
+    );
   });
 
   type On<Kind> = Kind & { currentTarget: SVGElement };
@@ -48,7 +55,9 @@
 
   /** Down and Up go through a group's targets. Escape and both ends lead back to its first. */
   function walk(key: string, from: SVGElement): boolean {
-    const all = [...(from.ownerSVGElement?.querySelectorAll<SVGElement>(`[data-group="${group}"]`) ?? [])];
+    const all = [
+      ...(from.ownerSVGElement?.querySelectorAll<SVGElement>(`[data-group="${group}"]`) ?? []),
+    ];
     const step = { ArrowDown: 1, ArrowUp: -1, Escape: all[0] === from ? undefined : NaN }[key];
     if (step === undefined || all.length === 0) return false;
     (all[all.indexOf(from) + step] ?? all[0])?.focus();
@@ -59,7 +68,8 @@
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === 'Enter' || event.key === ' ') {
       const { x, width, top, bottom } = event.currentTarget.getBoundingClientRect();
-      if (!event.repeat) press({ x: x + Math.min(width / 2, 120), y: (top + bottom) / 2, top, bottom });
+      if (!event.repeat)
+        press({ x: x + Math.min(width / 2, 120), y: (top + bottom) / 2, top, bottom });
     } else if (!walk(event.key, event.currentTarget)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -90,7 +100,14 @@
 {:else}
   <!-- The keyboard opens a tile's partition by its heading. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
-  <rect {...box} role="img" aria-label={description} class={{ opens: opens && onpartition }} data-testid={testId} {onclick}>
+  <rect
+    {...box}
+    role="img"
+    aria-label={description}
+    class={{ opens: opens && onpartition }}
+    data-testid={testId}
+    {onclick}
+  >
     <title>{description}</title>
   </rect>
 {/if}

@@ -25,7 +25,8 @@
       ({ target }) => target.order,
       ({ target }) => target.group ?? '',
       ({ name }) => !['label', 'card', 'down', 'tag'].includes(name),
-      ({ key, name, target }) => (name === 'label' || target.selection?.kind !== 'record' ? key : ''),
+      ({ key, name, target }) =>
+        name === 'label' || target.selection?.kind !== 'record' ? key : '',
     );
   });
 
@@ -50,7 +51,11 @@
     {const { target } = $derived(mark)}
     <g transform="translate({mark.x} {mark.y})">
       {#if target.scrolls === undefined}
-        <StageButton {target} {...handlers} isTabStop={target.group === undefined || target.group !== aimed[at - 1]?.target.group} />
+        <StageButton
+          {target}
+          {...handlers}
+          isTabStop={target.group === undefined || target.group !== aimed[at - 1]?.target.group}
+        />
       {:else if onwindow !== undefined}
         <ScrollBar {target} window={target.scrolls} {stageId} {onwindow} />
       {/if}

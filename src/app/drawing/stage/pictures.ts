@@ -11,15 +11,28 @@ import { clusterContentOf } from './content/cluster';
 import { contentOf } from './content/partition';
 import { remembering, type Keyframe } from './motion/keyframe';
 
-export function pictureOf(keyframe: Keyframe, art: Artboard, attention: Attention = {}, needs: ControlNeeds | null = null): Picture {
+export function pictureOf(
+  keyframe: Keyframe,
+  art: Artboard,
+  attention: Attention = {},
+  needs: ControlNeeds | null = null,
+): Picture {
   const { cluster, view } = keyframe.frame;
   return cluster === undefined
-    ? partitionPicture(contentOf(keyframe, slotsOn(art, view.brokers.length, needs), attention), art, needs)
+    ? partitionPicture(
+        contentOf(keyframe, slotsOn(art, view.brokers.length, needs), attention),
+        art,
+        needs,
+      )
     : clusterPicture(clusterContentOf(keyframe, attention), art, needs);
 }
 
 /** Gives the picture at the end of a phase. A mark that has not changed stays the same object, so its nodes are not touched. */
-export function picturesOn(art: Artboard, attention: Attention = {}, needs: ControlNeeds | null = null) {
+export function picturesOn(
+  art: Artboard,
+  attention: Attention = {},
+  needs: ControlNeeds | null = null,
+) {
   const keep = shareUnchanged();
   return remembering((keyframe): Picture => {
     const picture = pictureOf(keyframe, art, attention, needs);
@@ -34,5 +47,7 @@ export function plainPicture(frame: FrameData): Picture {
   const plain = { ...frame, staging: { ...frame.staging, withheld, coloursEpochs: false } };
   const picture = pictureOf({ frame: plain, flights: [], isStop: false }, ARTBOARDS.plain);
   const { length } = frame.view.brokers;
-  return length > 1 ? picture : { ...picture, view: grow(picture.places.replicasOf(undefined)[0]?.box ?? picture.view, 16) };
+  return length > 1
+    ? picture
+    : { ...picture, view: grow(picture.places.replicasOf(undefined)[0]?.box ?? picture.view, 16) };
 }

@@ -6,11 +6,20 @@ import type { ControlPlace, Mark } from './marks/mark';
 export function viewBoxOf(view: Box, room: Size): Box {
   const scale = scaleIn(room, view) || 1;
   const [width, height] = [room.width / scale, room.height / scale];
-  return { x: view.x - (width - view.width) / 2, y: view.y - (height - view.height) / 2, width, height };
+  return {
+    x: view.x - (width - view.width) / 2,
+    y: view.y - (height - view.height) / 2,
+    width,
+    height,
+  };
 }
 
 /** The room for each thing's controls, counted from `origin` and scaled. A place follows its mark while that moves. */
-export function controlPlaces(marks: readonly Mark[], origin: Point, scale: number): readonly ControlPlace[] {
+export function controlPlaces(
+  marks: readonly Mark[],
+  origin: Point,
+  scale: number,
+): readonly ControlPlace[] {
   const places = marks.flatMap((mark) => {
     const { control } = mark;
     if (control === undefined) return [];
@@ -18,7 +27,12 @@ export function controlPlaces(marks: readonly Mark[], origin: Point, scale: numb
     return {
       ...control,
       get box() {
-        return { x: (mark.x + x - origin.x) * scale, y: (mark.y + y - origin.y) * scale, width: width * scale, height: height * scale };
+        return {
+          x: (mark.x + x - origin.x) * scale,
+          y: (mark.y + y - origin.y) * scale,
+          width: width * scale,
+          height: height * scale,
+        };
       },
     };
   });

@@ -15,7 +15,8 @@
     readonly scrubbing: Attachment<HTMLElement>;
   }
   const { timeline, editsFaults, scrubbing }: Props = $props();
-  const { session, commands, detail } = getRunContext();
+  const { session, commands } = getRunContext();
+  const coloursEpochs = $derived(session.moment?.frame.staging.coloursEpochs === true);
 
   const { view, held, shown } = $derived(timeline);
   const { run } = $derived(shown);
@@ -32,7 +33,7 @@
   const withheld = $derived(
     [
       ...(session.moment?.frame.staging.withheld ?? []),
-      ...(detail.coloursEpochs ? [] : ['leaderEpoch']),
+      ...(coloursEpochs ? [] : ['leaderEpoch']),
     ].join(),
   );
 </script>

@@ -47,8 +47,8 @@
   });
 </script>
 
-{#if run !== null && moment !== null}
-  <FigureStage {run} {moment} form={isWide.current ? 'wide' : 'narrow'} />
+{#if moment !== null}
+  <FigureStage {moment} form={isWide.current ? 'wide' : 'narrow'} />
   <span data-testid="clock">{clock}</span>
 {/if}
 

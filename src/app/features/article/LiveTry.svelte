@@ -22,7 +22,7 @@
 </script>
 
 {#if run?.kind === 'tryIt' && moment !== null}
-  <TryLayout {run} {moment} headline={run.tryIt.result.headline} hint={discovery.hint}>
+  <TryLayout {moment} headline={run.tryIt.result.headline} hint={discovery.hint}>
     <TryPanel tryIt={run.tryIt} isCompact />
   </TryLayout>
 {/if}

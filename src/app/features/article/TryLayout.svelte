@@ -1,23 +1,21 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Moment } from '../../run/moment';
-  import type { FigureRun } from './figure-size';
   import FigureStage from './FigureStage.svelte';
 
   /** A Try it in an article. No size depends on the slider, so the slider stays under the finger. */
   interface Props {
-    readonly run: FigureRun;
     readonly moment: Moment;
     readonly headline: string;
     readonly hint?: string | null;
     /** The chart and its controls. */
     readonly children: Snippet;
   }
-  const { run, moment, headline, hint = null, children }: Props = $props();
+  const { moment, headline, hint = null, children }: Props = $props();
 </script>
 
 <div class="layout">
-  <div class="picture"><FigureStage {run} {moment} form="narrow" /></div>
+  <div class="picture"><FigureStage {moment} form="narrow" /></div>
   <p role="status"><b data-testid="try-headline">{headline}</b> {hint}</p>
   <div class="panel">{@render children()}</div>
 </div>

@@ -24,8 +24,9 @@
     {#if picture.value !== null}
       <Stage
         moment={{ before: null, frame: picture.value.frame, progress: 1 }}
-        width={860}
-        height={320}
+        width={520}
+        height={194}
+        artboard="mini"
         isOverview
       />
     {/if}
@@ -43,7 +44,7 @@
     color: var(--accent);
   }
   .picture {
-    aspect-ratio: 860 / 320;
+    aspect-ratio: 520 / 194;
     border-radius: var(--radius-m);
     background: var(--stage);
     contain: strict;

@@ -23,7 +23,11 @@
 
 <Stage {moment} {width} {height} {artboard}>
   {#snippet overlay(places: Places)}
-    {#each difference === null ? [] : differenceBoxes(difference, partition, places) as box, index (index)}
+    {#each
+      difference === null
+        ? []
+        : differenceBoxes(difference, partition, places) as box, index (index)
+    }
       <g data-testid="difference-mark">
         <rect {...box} rx="10" />
         <g transform="translate({box.x + box.width - 4} {box.y + box.height})">

@@ -2,7 +2,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { ComparisonInfo } from '#worker/protocol/index';
   import { observeSize } from '../../ui/observe-size';
-  import { describeFrame, phoneStageHeight } from '../../drawing/layout';
+  import { ARTBOARDS, describeFrame } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import ComparedStage from './ComparedStage.svelte';
   import ComparisonControls from './ComparisonControls.svelte';
@@ -22,19 +22,16 @@
   const index = $derived(moment.index);
   const isAtRest = $derived(moment.isAtRest);
   const caption = $derived(captionAt(info, index, isAtRest));
-  const brokers = $derived(Math.max(...info.sides.map((side) => side.brokers.length)));
   /** Side by side, the stages take the room that the window leaves. Only a very low window scrolls. */
   const LEAST_HEIGHT = 340;
-  const leastHeight = $derived(
-    narrow.current ? phoneStageHeight(brokers, info.internals) : LEAST_HEIGHT,
-  );
+  const leastHeight = $derived(narrow.current ? ARTBOARDS.square.height : LEAST_HEIGHT);
   /** A name of up to this many characters leaves room for the sentence beside it, which gives the stage one more line. */
   const SHORT_NAME = 12;
   const hasShortNames = $derived(info.sides.every(({ name }) => name.length <= SHORT_NAME));
-  let stage = $state.raw({ width: 0, height: 0, scale: 1 });
+  let stage = $state.raw({ width: 0, height: 0 });
 
   function resized({ width, height }: { width: number; height: number }): void {
-    stage = { width, height, scale: Math.max(1, Math.min(1.5, width / 660, height / 480)) };
+    stage = { width, height };
   }
 </script>
 
@@ -53,12 +50,7 @@
         {@attach side === 0 && observeSize(resized)}
       >
         {#if stage.width > 0}
-          <ComparedStage
-            moment={moment.sides[side]}
-            {...stage}
-            internals={info.internals}
-            difference={caption.difference}
-          />
+          <ComparedStage moment={moment.sides[side]} {...stage} difference={caption.difference} />
         {/if}
       </div>
       <SideSummary

@@ -38,12 +38,7 @@
         <h2 style:height="{SLIDE_NAME_HEIGHT * unit}px">
           <SideName name={info.sides[side].name} />
         </h2>
-        <ComparedStage
-          moment={moment.sides[side]}
-          {...stage}
-          internals={info.internals}
-          {difference}
-        />
+        <ComparedStage moment={moment.sides[side]} {...stage} {difference} />
       </section>
     {/each}
     <footer style:height="{bandHeight}px">

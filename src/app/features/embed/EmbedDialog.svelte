@@ -3,7 +3,7 @@
   import { tryLabelAt } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
   import { isOwn } from '#worker/protocol/run-kind';
-  import { phoneStageHeight } from '../../drawing/layout';
+  import { ARTBOARDS } from '../../drawing/layout';
   import Dialog from '../../ui/Dialog.svelte';
   import LinkWarning from '../../ui/LinkWarning.svelte';
   import { pageLink } from '../../ui/page-link';
@@ -28,7 +28,7 @@
 
   /** Makes the text with which a page of one’s own shows the open scenario or run, from a few choices. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
-  const { session, narrative, detail, diagram } = getRunContext();
+  const { session, narrative, diagram } = getRunContext();
 
   const STARTS = ['frame', 'step', 'opening'] as const;
   const TONGUES = ['', ...LANGUAGE_CODES] as const;
@@ -88,14 +88,16 @@
       parts.includes('stage'),
   });
   const asksQuestions = $derived(offered.questions && switches.questions);
-  const stageHeight = $derived(phoneStageHeight(run.config.brokers.length, detail.internals, run));
   const startsAtTryIt = $derived(run.kind === 'tryIt' && start !== 'opening');
   const height = $derived(
     wantedHeight ??
       String(
         isDeck || isProjected
           ? DECK_HEIGHT
-          : defaultHeight({ parts, asksQuestions }, { stageHeight, startsAtTryIt }),
+          : defaultHeight(
+              { parts, asksQuestions },
+              { stageHeight: ARTBOARDS.square.height, startsAtTryIt },
+            ),
       ),
   );
   const isWidth = $derived(width.trim() === '' || sizeOf(width, 'width') !== null);

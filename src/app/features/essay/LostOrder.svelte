@@ -15,6 +15,11 @@
   {const { x, y, width, height } = $derived(box)}
   {const art = $derived(ARTBOARDS[height > 40 ? 'wide' : 'tall'])}
   <g data-testid="lost-order" transform="translate({x + width / 2} {y + height / 2})">
-    <Shapes shapes={RECORDS.lost(art, { key: '', x, y }, { value: `${order}`, epoch: null, width, height }).shapes} />
+    <Shapes
+      shapes={
+        RECORDS.lost(art, { key: '', x, y }, { value: `${order}`, epoch: null, width, height })
+          .shapes
+      }
+    />
   </g>
 {/if}

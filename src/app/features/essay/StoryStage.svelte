@@ -13,7 +13,9 @@
   const wording = $derived({ ...shopCards(story.frames), facts: brokerFacts(story) });
   const last = $derived(story.frames.at(-1));
   const isOver = $derived(moment.frame === last && moment.progress === 1);
-  const leader = $derived(last?.view.brokers.find(({ brokerId }) => brokerId === last.view.partition.leader));
+  const leader = $derived(
+    last?.view.brokers.find(({ brokerId }) => brokerId === last.view.partition.leader),
+  );
 </script>
 
 <Stage {moment} {...figureSize(form)} {wording} isOverview>

@@ -46,6 +46,8 @@ export function brokerFacts(
         if (isEnd && brokerId === view.partition.leader)
           return [{ broker: brokerId, text: t().lost(quoted(lost)), tone: 'bad' }];
         const texts = chosen.flatMap(([, textOf]) => textOf(broker, view) ?? []);
-        return texts.length > 0 ? [{ broker: brokerId, text: texts.join(' · '), tone: 'plain' }] : [];
+        return texts.length > 0
+          ? [{ broker: brokerId, text: texts.join(' · '), tone: 'plain' }]
+          : [];
       });
 }

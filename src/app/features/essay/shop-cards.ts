@@ -13,7 +13,13 @@ export function shopCards(frames: readonly FrameData[]): Omit<Wording, 'facts'> 
         role === 'producer'
           ? [t().shop, orderLine(view, frames)]
           : [t().warehouse, { chip: shipped, text: t().shipped, tone: 'plain' } as const];
-      return { ...usual, title, subtitle: '', lines: [{ ...line, order: 0 }], description: series([title, line.chip, line.text]) };
+      return {
+        ...usual,
+        title,
+        subtitle: '',
+        lines: [{ ...line, order: 0 }],
+        description: series([title, line.chip, line.text]),
+      };
     },
     controller(usual, { view: { quorum } }) {
       if (quorum === undefined) return usual;
@@ -28,7 +34,10 @@ export function shopCards(frames: readonly FrameData[]): Omit<Wording, 'facts'> 
   };
 }
 
-function orderLine({ clients, nowMs }: FrameData['view'], frames: readonly FrameData[]): Omit<CardLine, 'order'> {
+function orderLine(
+  { clients, nowMs }: FrameData['view'],
+  frames: readonly FrameData[],
+): Omit<CardLine, 'order'> {
   const records = clients?.producers[0]?.records ?? [];
   const newest = records.some(({ value }) => value === ORDER) ? records.at(-1) : undefined;
   if (newest === undefined) return { chip: '–', text: t().noOrder, tone: 'plain' };

@@ -8,7 +8,11 @@
   import { placeControl } from './layout/invitation';
 
   /** The control of a lesson's next command. It does what Next does, so the keyboard needs no stop here. */
-  const { places, controls, invitation }: { places: Places; controls: readonly ControlPlace[]; invitation: Invitation } = $props();
+  const {
+    places,
+    controls,
+    invitation,
+  }: { places: Places; controls: readonly ControlPlace[]; invitation: Invitation } = $props();
 
   /** The least height of the area that takes a click, in the stage's units. */
   const TARGET = 48;
@@ -28,14 +32,26 @@
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
-<g role="button" aria-label={hasLabel ? invitation.label : invitation.sentence} data-testid="invited-control" onclick={press}>
+<g
+  role="button"
+  aria-label={hasLabel ? invitation.label : invitation.sentence}
+  data-testid="invited-control"
+  onclick={press}
+>
   <title>{invitation.sentence}</title>
   <rect class="target" {...grow(box, Math.max(0, TARGET - box.height) / 2)} />
   <rect class="ring" {...box} rx={box.width > box.height ? 10 : box.height / 2} />
   <rect class="face" {...box} rx={box.width > box.height ? 10 : box.height / 2} />
   <ControlIcon icon={invitation.icon} x={iconX} y={middleOf(box)} />
   {#if hasLabel}
-    <text x={box.x + box.height} y={middleOf(box) + 0.36 * places.small} font-size={places.small} aria-hidden="true">{invitation.label}</text>
+    <text
+      x={box.x + box.height}
+      y={middleOf(box) + 0.36 * places.small}
+      font-size={places.small}
+      aria-hidden="true"
+    >
+      {invitation.label}
+    </text>
   {/if}
 </g>
 

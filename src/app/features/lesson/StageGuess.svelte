@@ -16,14 +16,21 @@
     view,
     question,
     answer,
-  }: { places: Places; view: FrameData['view']; question: QuestionInfo; answer: ProbeValue | null } = $props();
+  }: {
+    places: Places;
+    view: FrameData['view'];
+    question: QuestionInfo;
+    answer: ProbeValue | null;
+  } = $props();
   const { session, predictions, prompts } = getRunContext();
 
   /** A smaller replica has room for a sign, but not for words. */
   const WORDS = { width: 300, height: 30 };
   const gesture = $derived(gestureOf(question.about));
   const replicas = $derived(replicasOf(question, places, session.run?.partitions ?? []));
-  const scale = $derived(gesture === 'offset' ? offsetScale(question, { ...places, view }, replicas) : null);
+  const scale = $derived(
+    gesture === 'offset' ? offsetScale(question, { ...places, view }, replicas) : null,
+  );
   const isOffered = $derived(gesture === 'offset' ? scale !== null : replicas.length > 0);
   const chosen = $derived([answer ?? predictions.marked].flat());
 

@@ -10,11 +10,12 @@
   import LinkWarning from '../../ui/LinkWarning.svelte';
   import HandoutLinks from './HandoutLinks.svelte';
   import t from '#texts/pictures';
-  import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
+  import { Moments } from '../../run/moments';
+  import { loadFigure, type LoadedFigure } from './slide-moments';
 
   /** The steps of a run as figures with their captions, for printing. */
   const { run }: { run: RunInfo } = $props();
-  const { session, detail } = getRunContext();
+  const { session } = getRunContext();
   /** Figures that are drawn at once. A longer run continues on request. */
   const BATCH = 60;
 
@@ -25,7 +26,7 @@
   const takeaway = $derived(isOwn(run) ? undefined : run.conclusion?.takeaway);
 
   async function loadMore(): Promise<void> {
-    const moments = slideMoments(session, run);
+    const moments = new Moments(session, run.runId);
     const { generation } = session;
     isLoading = true;
     await session.attempt(async () => {
@@ -50,13 +51,7 @@
   />
   {#if !isOwn(run)}<LinkWarning />{/if}
   {#each figures as figure, index (index)}
-    <Figure
-      {figure}
-      number={index + 1}
-      internals={detail.internals}
-      language={run.language}
-      {showsAnswers}
-    />
+    <Figure {figure} number={index + 1} language={run.language} {showsAnswers} />
   {/each}
   {#if !isLoading && remaining > 0}
     <button type="button" onclick={() => void loadMore()}>{t().moreSteps(remaining)}</button>

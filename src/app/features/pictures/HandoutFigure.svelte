@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Internal } from '#core/internals';
   import { foreign } from '#i18n/format';
   import type { Language } from '#i18n/languages';
   import { paragraph } from '#i18n/words';
@@ -12,11 +11,10 @@
   interface Props {
     readonly figure: LoadedFigure;
     readonly number: number;
-    readonly internals: readonly Internal[];
     readonly language: Language;
     readonly showsAnswers: boolean;
   }
-  const { figure, number, internals, language, showsAnswers }: Props = $props();
+  const { figure, number, language, showsAnswers }: Props = $props();
   const { step, question, asked, charted, moment, scenarioId } = $derived(figure);
 </script>
 
@@ -25,7 +23,6 @@
     <Slide
       moment={asked}
       charted={null}
-      {internals}
       {scenarioId}
       caption={null}
       theme="light"
@@ -39,7 +36,6 @@
     <Slide
       {moment}
       {charted}
-      {internals}
       {scenarioId}
       caption={null}
       theme="light"

@@ -12,12 +12,12 @@
   import t from '#texts/pictures';
   import { pngFile, svgFile } from './picture-files';
   import Slide from './Slide.svelte';
-  import { slideMoments } from './slide-moments';
+  import { Moments } from '../../run/moments';
 
   /** The frame at the playhead as a picture, to download or copy. */
   const { run }: { run: RunInfo } = $props();
   const context = getRunContext();
-  const { session, narrative, detail } = context;
+  const { session, narrative } = context;
   const FORMATS = { PNG: pngFile, SVG: svgFile };
   type Format = keyof typeof FORMATS;
   const CAPTION_SETTING = 'isrscope.picture-caption';
@@ -29,7 +29,7 @@
   });
   const loading = untrack(() =>
     Promise.all([
-      slideMoments(session, run).at(session.position),
+      new Moments(session, run.runId).at(session.position),
       chartedTry(session, run, closed.signal),
     ]),
   );
@@ -74,7 +74,6 @@
     <Slide
       {moment}
       {charted}
-      internals={detail.internals}
       scenarioId={run.scenarioId}
       caption={hasCaption ? caption : null}
       theme={isDark ? 'dark' : 'light'}

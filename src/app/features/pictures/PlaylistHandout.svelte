@@ -22,7 +22,8 @@
   import HandoutFigure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
   import HandoutLinks from './HandoutLinks.svelte';
-  import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
+  import { Moments } from '../../run/moments';
+  import { loadFigure, type LoadedFigure } from './slide-moments';
 
   /** A playlist for printing: its slides as headings and its steps as figures. Speaker notes stay out. */
   const { playlist }: { playlist: Playlist } = $props();
@@ -57,7 +58,7 @@
       const { run } = session;
       const step = run?.steps.find(({ label }) => run.kind === 'tryIt' || label === beat);
       if (!isOpen || run === null || step === undefined) return;
-      const moments = slideMoments(session, run);
+      const moments = new Moments(session, run.runId);
       const figure = await loadFigure({ session, moments }, run, step);
       parts = [...parts, { figure, run }];
     }
@@ -92,7 +93,6 @@
         <HandoutFigure
           {figure}
           number={figures.indexOf(part) + 1}
-          internals={run.internals}
           language={run.language}
           {showsAnswers}
         />

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { figureWording } from '#present/figure-wording';
   import t from '#texts/cards';
-  import type { Internal } from '#core/internals';
   import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
   import { tileValue } from '../metrics/layout/tile-text';
@@ -14,14 +13,13 @@
   interface Props {
     readonly moment: Moment;
     readonly charted: ChartedTry | null;
-    readonly internals: readonly Internal[];
     readonly scenarioId: string | null;
     readonly caption: string | null;
     readonly theme: 'light' | 'dark';
     /** The picture's accessible name. */
     readonly description: string;
   }
-  const { moment, charted, internals, scenarioId, caption, theme, description }: Props = $props();
+  const { moment, charted, scenarioId, caption, theme, description }: Props = $props();
   const metrics = $derived(moment.frame.tiles.map((tile) => t().field(tile.name, tileValue(tile))));
   const { width, height, lines } = $derived(slideLayout(caption, metrics));
 </script>
@@ -31,13 +29,9 @@
     <svg viewBox="0 0 {width} {height}" style:aspect-ratio={width / height}>
       <rect {width} {height} fill="var(--stage)" />
       {#if charted === null}
-        <Stage
-          {moment}
-          {...PROJECTOR_STAGE}
-          {...figureWording(scenarioId)}
-        />
+        <Stage {moment} {...PROJECTOR_STAGE} {...figureWording(scenarioId)} />
       {:else}
-        <TryFigure {...charted} {moment} {internals} />
+        <TryFigure {...charted} {moment} />
       {/if}
       {#if caption !== null}
         <rect

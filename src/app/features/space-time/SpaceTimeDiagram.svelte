@@ -4,7 +4,7 @@
   import { frameSpacing, frameUnder, spaceTimeLayout } from './layout/layout';
   import { pageAround, type Page as FramePage } from './layout/pages';
   import { isMark, scrub } from '../../drawing';
-  import { stageScale } from '../../drawing/layout';
+  import { clamp } from '../../ui/layout/geometry';
   import SpaceTime from './marks/SpaceTime.svelte';
   import TextList from './marks/TextList.svelte';
   import { SpaceTimePages } from './space-time.svelte';
@@ -20,12 +20,13 @@
     readonly phone: boolean;
   }
   const { run, width, height, phone }: Props = $props();
-  const { session, player, selector, predictions, diagram, detail } = getRunContext();
+  const { session, player, selector, predictions, diagram } = getRunContext();
 
+  const coloursEpochs = $derived(session.moment?.frame.staging.coloursEpochs === true);
   const pages = new SpaceTimePages(session);
   /** The diagram's smallest type is 11 units, and no text may be smaller than 13 px. */
-  const MIN_SCALE = 1.19;
-  const scale = $derived(Math.max(MIN_SCALE, stageScale({ width, height, phone })));
+  const SCALES = { min: 1.19, max: 1.5 };
+  const scale = $derived(clamp(Math.min(width / 1400, height / 520), SCALES));
   /** The buttons are above the diagram on a phone, and beside its axis otherwise. */
   const BAR = 52;
   const size = $derived({
@@ -119,7 +120,7 @@
       <div class="sheet" onclick={seekUnder}>
         <SpaceTime
           {data}
-          coloursEpochs={detail.coloursEpochs}
+          {coloursEpochs}
           {layout}
           position={session.position}
           blankAfter={predictions.blankAfter}
@@ -143,7 +144,7 @@
       >
         <SpaceTime
           {data}
-          coloursEpochs={detail.coloursEpochs}
+          {coloursEpochs}
           {layout}
           position={session.position}
           blankAfter={predictions.blankAfter}
@@ -157,12 +158,7 @@
     <p class="loading" role="status">{t().loading}</p>
   {/if}
   {#if printed.length > 0}
-    <SpaceTimePrint
-      pages={printed}
-      coloursEpochs={detail.coloursEpochs}
-      {size}
-      blankAfter={predictions.blankAfter}
-    />
+    <SpaceTimePrint pages={printed} {coloursEpochs} {size} blankAfter={predictions.blankAfter} />
   {/if}
 </div>
 

@@ -3,22 +3,20 @@
   import { getRunContext } from '../../run/context';
   import { hasAskedLoss } from '../../run/unanswered';
 
-  /** Says that records have been lost, and at the Internals level that an invariant was violated. Each alert leads to its reason. */
+  /** Says that records have been lost, or that the run has met one of Kafka's known gaps. Each alert leads to its reason. */
   const { showsLosses, onwhy }: { showsLosses: boolean; onwhy: () => void } = $props();
-  const { session, narrative, detail, debriefing, prompts, predictions } = getRunContext();
+  const { session, narrative, debriefing, prompts, predictions } = getRunContext();
 
   const isLossAsked = $derived(
     session.moment !== null && hasAskedLoss(session.moment.frame, session.run?.questions ?? []),
   );
   const isQuiet = $derived(prompts.current !== null || debriefing.shown !== null);
   const loss = $derived(showsLosses && !isQuiet && !isLossAsked ? narrative.lossNotice : null);
-  const violated = $derived(
-    detail.level === 'internals' && !isQuiet && predictions.nextUnansweredAt === null
-      ? narrative.violatedSoFar.length
-      : 0,
-  );
   const isOnlyGap = $derived(
-    loss === null &&
+    !isQuiet &&
+      predictions.nextUnansweredAt === null &&
+      narrative.violatedSoFar.length > 0 &&
+      loss === null &&
       session.moment?.frame.violations.every(
         ({ frame, isHarmlessGap }) => isHarmlessGap || frame > narrative.index,
       ) === true,
@@ -36,14 +34,9 @@
       {loss} <u>{t().showCauses}</u>
     </button>
   {/if}
-  {#if violated > 0}
-    <button
-      type="button"
-      class={isOnlyGap ? 'tone-warn' : 'tone-bad'}
-      data-testid="invariant-alert"
-      onclick={onwhy}
-    >
-      {isOnlyGap ? t().knownGap : t().invariantsViolated(violated)}
+  {#if isOnlyGap}
+    <button type="button" class="tone-warn" data-testid="invariant-alert" onclick={onwhy}>
+      {t().knownGap}
     </button>
   {/if}
 </div>

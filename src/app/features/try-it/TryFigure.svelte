@@ -1,7 +1,6 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { Internal } from '#core/internals';
   import { valueText } from '#lessons/try-it/words';
   import { Stage } from '../../drawing';
   import type { Moment } from '../../run/moment';
@@ -20,9 +19,8 @@
   /** A Try it for pictures and videos: the stage beside the question, the chart and a drawn slider. */
   interface Props extends ChartedTry {
     readonly moment: Moment;
-    readonly internals: readonly Internal[];
   }
-  const { tryIt, chart, highest = 0, hidesResult = false, moment, internals }: Props = $props();
+  const { tryIt, chart, highest = 0, hidesResult = false, moment }: Props = $props();
 
   const { slider } = $derived(tryIt);
   const sliderText = (value: number) => `${slider.label} ${valueText(value, slider.unit)}`;
@@ -52,10 +50,7 @@
   {#each lines as { text, y }, row (row)}<text {x} {y} font-size={size}>{text}</text>{/each}
 {/snippet}
 
-<Stage
-  {moment}
-  {...FIGURE_STAGE}
-/>
+<Stage {moment} {...FIGURE_STAGE} />
 <rect
   x={FIGURE_STAGE.width}
   width={FIGURE.width - FIGURE_STAGE.width}

@@ -103,6 +103,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     stuckMs: 0,
     divergences: [],
     answer: { sentence: '', why, notes: [], cause: null },
+    lost: { values: [], count: 0, isRange: false },
     readableEnd: highWatermark,
     rule: {
       decider: 'cluster',

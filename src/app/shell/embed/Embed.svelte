@@ -3,7 +3,7 @@
   import EmbedWhy from './EmbedWhy.svelte';
   import shellTexts from '#texts/shell';
   import { untrack } from 'svelte';
-  import { phoneStageHeight } from '../../drawing/layout';
+  import { ARTBOARDS } from '../../drawing/layout';
   import MainDiagram from '../MainDiagram.svelte';
   import { startSimulator } from '../../run/worker-client';
   import LiveRegion from '../LiveRegion.svelte';
@@ -41,7 +41,7 @@
     return new Embedding({ simulator: startSimulator(given.stores), host, reducedMotion }, given);
   });
   const context = setRunContext(embedding.context);
-  const { session, player, diagram, detail, prompts } = context;
+  const { session, player, diagram, prompts } = context;
   const { theme, dialogs } = setUiContext(embedding.ui);
   const progress = new LessonProgress();
   const { run, moment } = $derived(session);
@@ -55,8 +55,6 @@
   const PANEL_BESIDE = 1024;
   const DESKTOP_STAGE = 688;
   const SPACE_TIME = 476;
-  /** Below this width the stage stacks its cards above and under the brokers, which takes more height. */
-  const WIDE_STAGE = 860;
   const STAGE_HEIGHT = 390;
   let width = $state(0);
   let stageWidth = $state(0);
@@ -70,8 +68,7 @@
   const inSpaceTime = $derived(diagram.current === 'space-time');
   const leastHeight = $derived.by(() => {
     if (inSpaceTime) return phone ? SPACE_TIME : STAGE_HEIGHT;
-    if (stageWidth >= WIDE_STAGE) return STAGE_HEIGHT;
-    return phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run);
+    return phone ? ARTBOARDS.square.height : STAGE_HEIGHT;
   });
   const isDiagramLoaded = $derived(
     isProjected

@@ -71,5 +71,10 @@ export interface Anchor extends Point {
 }
 
 export function intersects(one: Box, other: Box): boolean {
-  return one.x < rightOf(other) && other.x < rightOf(one) && one.y < bottomOf(other) && other.y < bottomOf(one);
+  return (
+    one.x < rightOf(other) &&
+    other.x < rightOf(one) &&
+    one.y < bottomOf(other) &&
+    other.y < bottomOf(one)
+  );
 }

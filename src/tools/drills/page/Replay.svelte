@@ -4,7 +4,7 @@
   import { innerHeight } from 'svelte/reactivity/window';
   import type { Ms } from '#core/ids';
   import type { OpeningRequest } from '#worker/protocol/index';
-  import { phoneStageHeight, } from '#app/drawing/layout';
+  import { stageHeightFor } from '#app/drawing/layout';
   import { RunTimeline, Stage } from '#app/drawing/index';
   import { createRunContext, getRunContext, setRunContext } from '#app/run/context';
   import { getUiContext } from '#app/ui/context';
@@ -34,11 +34,8 @@
   let width = $state(0);
   /** In a low window, the stage stands beside the caption and the timeline. */
   const sideways = new MediaQuery('(height < 560px) and (orientation: landscape)');
-  const phone = $derived(width < PHONE_WIDTH && !sideways.current);
   const height = $derived(
-    phone
-      ? phoneStageHeight(run?.config.brokers.length ?? 3, [], run)
-      : Math.min(390, (innerHeight.current ?? Infinity) - TOP_BAR_HEIGHT),
+    Math.min(stageHeightFor(width), (innerHeight.current ?? Infinity) - TOP_BAR_HEIGHT),
   );
   const elapsedMs = $derived((moment?.frame.view.nowMs ?? 0) - (overview?.startMs ?? 0));
 
@@ -51,11 +48,6 @@
     // The run is opened again in each language.
     pageLanguage.current;
     void untrack(open);
-  });
-
-  $effect(() => {
-    const room = { width, height, phone };
-    if (width > 0) void untrack(() => session.fit((brokers) => stageColumns({ ...room, brokers })));
   });
 
   function show(timeMs: Ms): void {
@@ -93,7 +85,7 @@
     {/if}
   </div>
   <p class="caption">{caption.text}</p>
-  <RunTimeline thin={phone || sideways.current} />
+  <RunTimeline thin={width < PHONE_WIDTH || sideways.current} />
 </section>
 {@render children?.(elapsedMs, show)}
 

@@ -2,9 +2,10 @@
   import type { Brokers } from '../evidence';
   import type { ExplainedEvent } from '../explain/explanation';
   import { observeSize } from '#app/ui/observe-size';
-  import { StageDrawing } from '#app/drawing/index';
-  import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './layout/scene';
-  import OffsetBars from './OffsetBars.svelte';
+  import { Drawing } from '#app/drawing/index';
+  import { viewBoxOf } from '#app/drawing/layout';
+  import { marksBetween } from '#app/drawing/parts';
+  import { incidentArtboard, sceneOf } from './layout/scene';
 
   /** An event of a real partition on the stage. It fills its place in a grid. */
   interface Props {
@@ -18,26 +19,25 @@
   const { event, before, progress, brokers, phone }: Props = $props();
 
   let size = $state.raw({ width: 0, height: 0 });
-  const layout = $derived(incidentLayout({ ...size, brokers, phone }));
-  const scene = $derived(sceneOf(event, layout));
-  const moving = $derived(
-    movingScene(scene, { from: before.situation, to: event.situation, progress, layout }),
-  );
+  const art = $derived(incidentArtboard(brokers.length, phone));
+  const from = $derived(sceneOf(before, brokers, art));
+  const to = $derived(sceneOf(event, brokers, art));
+  const marks = $derived(marksBetween(from, to, art, { share: () => progress }));
+  /** The smallest words have at least this many px. */
+  const READABLE_PX = 11;
 </script>
 
 <div
   class="room"
   data-testid="stage"
-  style:min-height="{leastStageHeight(brokers.length, phone)}px"
+  style:min-height="{(art.height * READABLE_PX) / art.small}px"
   {@attach observeSize((measured) => {
     size = measured;
   })}
 >
   {#if size.width > 0}
     <div class="drawing">
-      <StageDrawing {layout} picture={moving} description={scene.description} {...size} {phone}>
-        <OffsetBars bars={scene.bars} />
-      </StageDrawing>
+      <Drawing {marks} viewBox={viewBoxOf(to.view, size)} description={to.description} {...size} />
     </div>
   {/if}
 </div>

@@ -43,7 +43,12 @@ export interface Artboard extends Scale, Size {
   readonly head: { readonly x: number; readonly radius: number; readonly textX: number };
   readonly track: { readonly x: number; readonly width: number; readonly slots: number };
   /** Beside the tracks: the sign of a follower's link, the lanes of the fetches' wires, and the leader epoch. */
-  readonly gutter: { readonly signX: number; readonly laneX: number; readonly laneWidth: number; readonly epochX: number };
+  readonly gutter: {
+    readonly signX: number;
+    readonly laneX: number;
+    readonly laneWidth: number;
+    readonly epochX: number;
+  };
   /** For up to three brokers, for four, and for more. */
   readonly densities: readonly [Density, Density, Density];
   /** The x of the clients' wires, and of the controller's. */
@@ -54,7 +59,12 @@ export interface Artboard extends Scale, Size {
   /** Whether the key names the two kinds of record, and whether the page's controls have room. */
   readonly isRoomy?: true;
   /** What differs in the cluster view. */
-  readonly cluster: { readonly rows: Box; readonly headWidth: number; readonly cards?: Cards; readonly withControls?: Cards };
+  readonly cluster: {
+    readonly rows: Box;
+    readonly headWidth: number;
+    readonly cards?: Cards;
+    readonly withControls?: Cards;
+  };
 }
 
 function box(x: number, y: number, width: number, height: number): Box {
@@ -62,7 +72,13 @@ function box(x: number, y: number, width: number, height: number): Box {
 }
 
 const wide: Artboard = {
-  width: 1200, height: 680, k: 1, small: 15, body: 17, title: 21, isRoomy: true,
+  width: 1200,
+  height: 680,
+  k: 1,
+  small: 15,
+  body: 17,
+  title: 21,
+  isRoomy: true,
   cards: {
     producer: box(12, 76, 184, 380),
     consumer: box(12, 556, 184, 112),
@@ -102,7 +118,13 @@ const wide: Artboard = {
 };
 
 const slide: Artboard = {
-  width: 1280, height: 540, k: 1, small: 18, body: 19, title: 23, isRoomy: true,
+  width: 1280,
+  height: 540,
+  k: 1,
+  small: 18,
+  body: 19,
+  title: 23,
+  isRoomy: true,
   cards: {
     producer: box(12, 68, 212, 340),
     consumer: box(12, 420, 212, 114),
@@ -140,7 +162,8 @@ const SMALL = { k: 0.62, small: 12, body: 12, title: 14 };
 /** A phone that is held upright. */
 const tall: Artboard = {
   ...SMALL,
-  width: 396, height: 552,
+  width: 396,
+  height: 552,
   cards: {
     producer: box(18, 4, 222, 44),
     consumer: box(246, 4, 146, 44),
@@ -195,7 +218,8 @@ const half: Artboard = {
 /** A phone that is held sideways. */
 const low: Artboard = {
   ...SMALL,
-  width: 610, height: 292,
+  width: 610,
+  height: 292,
   cards: {
     producer: box(3, 40, 130, 104),
     consumer: box(3, 150, 130, 58),
@@ -222,7 +246,11 @@ const low: Artboard = {
 /** Only the brokers and their logs, for a reader who knows no Kafka yet. */
 const plain: Artboard = {
   ...wide,
-  width: 540, height: 340, small: 17, body: 18, title: 22,
+  width: 540,
+  height: 340,
+  small: 17,
+  body: 18,
+  title: 22,
   cards: null,
   rows: box(16, 18, 508, 304),
   track: { x: 222, width: 268, slots: 4 },
@@ -237,7 +265,9 @@ const plain: Artboard = {
 const mini: Artboard = {
   ...plain,
   ...SMALL,
-  k: 0.55, width: 252, height: 146,
+  k: 0.55,
+  width: 252,
+  height: 146,
   rows: box(24, 14, 204, 118),
   tallestRow: 40,
   head: { x: 20, radius: 11, textX: 40 },
@@ -263,9 +293,17 @@ export function scaleIn(room: Size, { width, height }: Size): number {
 
 /** The roomiest artboard whose words stay readable in a room of so many px, or else the one with the largest words. */
 export function artboardFor(room: Size): ArtboardName {
-  const names = (room.width >= 1.25 * room.height ? ['wide', 'slide', 'low', 'square'] : ['wide', 'tall', 'square']) satisfies ArtboardName[];
-  const pxOf = (name: ArtboardName): number => ARTBOARDS[name].small * scaleIn(room, ARTBOARDS[name]);
-  return names.find((name) => pxOf(name) >= READABLE_PX) ?? names.reduce((best, name) => (pxOf(name) > pxOf(best) ? name : best));
+  const names = (
+    room.width >= 1.25 * room.height
+      ? ['wide', 'slide', 'low', 'square']
+      : ['wide', 'tall', 'square']
+  ) satisfies ArtboardName[];
+  const pxOf = (name: ArtboardName): number =>
+    ARTBOARDS[name].small * scaleIn(room, ARTBOARDS[name]);
+  return (
+    names.find((name) => pxOf(name) >= READABLE_PX) ??
+    names.reduce((best, name) => (pxOf(name) > pxOf(best) ? name : best))
+  );
 }
 
 /** The height in px that the stage needs in a room of this width. */
@@ -273,5 +311,9 @@ export function stageHeightFor(width: number): number {
   const { wide: large, tall: small } = ARTBOARDS;
   const isWide = (large.small * width) / large.width >= READABLE_PX;
   if (isWide) return Math.ceil((large.height * READABLE_PX) / large.small);
-  return Math.ceil(width >= low.width ? (low.height * width) / low.width : small.height * Math.min(1, width / small.width));
+  return Math.ceil(
+    width >= low.width
+      ? (low.height * width) / low.width
+      : small.height * Math.min(1, width / small.width),
+  );
 }

@@ -8,7 +8,17 @@ import { shortenText } from '../../../ui/layout/text';
 import type { CardLine, FieldCard, ListCard } from '../content/content';
 import { card, downCard, label, outline } from '../marks/brokers';
 import type { ControlPlace, Mark } from '../marks/mark';
-import { centred, chip, fontOf, hexagon, inkOf, rect, text, widthOf, type Shape } from '../marks/shapes';
+import {
+  centred,
+  chip,
+  fontOf,
+  hexagon,
+  inkOf,
+  rect,
+  text,
+  widthOf,
+  type Shape,
+} from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { CONTROL, ORDER, targetOf, type ControlNeeds } from './picture';
 import { wrapped } from './wrap';
@@ -35,24 +45,49 @@ export function placeCard(content: ListCard | FieldCard, place: CardPlace): Plac
   const { name, box, art, needs, isSubject } = place;
   const isLow = box.height < 3.6 * art.small + 4;
   const hasControls = name !== 'consumer' && needs?.things.includes(name) === true;
-  const hasRoom = hasControls && art.isRoomy === true && !needs.isForFinger && (!isLow || place.controls !== undefined);
+  const hasRoom =
+    hasControls &&
+    art.isRoomy === true &&
+    !needs.isForFinger &&
+    (!isLow || place.controls !== undefined);
   const lines = name === 'producer' && hasRoom && !isLow ? needs.producerLines : 0;
-  const { shapes, height, more = [] } = 'lines' in content ? (isLow ? lowList : tallList)(content, place, lines) : fields(content, place, isLow);
+  const {
+    shapes,
+    height,
+    more = [],
+  } = 'lines' in content
+    ? (isLow ? lowList : tallList)(content, place, lines)
+    : fields(content, place, isLow);
   const own = { x: 0, y: 0, width: box.width, height };
   const { side, gap } = CONTROL;
   const inset = 12 * art.k;
   const free =
     name === 'producer'
-      ? { x: inset, y: 2.1 * art.title, width: box.width - 2 * inset, height: lines * (side + gap) - gap }
+      ? {
+          x: inset,
+          y: 2.1 * art.title,
+          width: box.width - 2 * inset,
+          height: lines * (side + gap) - gap,
+        }
       : { x: box.width - 6 - 3 * side - 2 * gap, y: 5, width: 3 * side + 2 * gap, height: side };
-  const outside = place.controls && { ...place.controls, x: place.controls.x - box.x, y: place.controls.y - box.y };
-  const control: ControlPlace | null = hasControls ? { key: name, box: hasRoom ? (outside ?? free) : own, isFree: hasRoom } : null;
+  const outside = place.controls && {
+    ...place.controls,
+    x: place.controls.x - box.x,
+    y: place.controls.y - box.y,
+  };
+  const control: ControlPlace | null = hasControls
+    ? { key: name, box: hasRoom ? (outside ?? free) : own, isFree: hasRoom }
+    : null;
   const at = (part: string) => ({ key: `${name} ${part}`, x: box.x, y: box.y });
   const target = targetOf(content, own, { testId: name, order: ORDER[name], group: name });
   return {
     box: { ...box, height },
     marks: [
-      (content.isDown ? downCard : card)(art, { ...at('card'), target, ...(control && { control }) }, { box: own }),
+      (content.isDown ? downCard : card)(
+        art,
+        { ...at('card'), target, ...(control && { control }) },
+        { box: own },
+      ),
       ...(isSubject ? [outline(art, at('outline'), { box: own, tone: 'plain' })] : []),
       label(art, at('words'), shapes),
       ...more,
@@ -71,16 +106,35 @@ function lineMark(line: CardLine, at: number, room: Box, { name, box, art }: Car
   const { k, small } = art;
   const { tone, selection = null, description = '' } = line;
   const side = room.height;
-  const words = shortenText(line.text, { room: room.width - side - 6 * k, font: fontOf({ size: small, weight: 600 }) });
+  const words = shortenText(line.text, {
+    room: room.width - side - 6 * k,
+    font: fontOf({ size: small, weight: 600 }),
+  });
   const most = room.width - widthOf(words, small, 600) - 6 * k;
-  const value = shortenText(line.chip, { room: most - 6 * k, font: fontOf({ size: small, weight: 700 }) });
+  const value = shortenText(line.chip, {
+    room: most - 6 * k,
+    font: fontOf({ size: small, weight: 700 }),
+  });
   const width = Math.min(most, Math.max(side, widthOf(value, small) + 10 * k));
-  const target = selection === null ? undefined : targetOf({ selection, description }, { ...room, x: 0, y: 0 }, { testId: 'card-line', order: ORDER[name], group: name });
+  const target =
+    selection === null
+      ? undefined
+      : targetOf(
+          { selection, description },
+          { ...room, x: 0, y: 0 },
+          { testId: 'card-line', order: ORDER[name], group: name },
+        );
   const paint = tone === 'bad' ? { stroke: 'bad-mark', strokeWidth: 1.5, dash: '3 3.5' } : {};
   return label(art, { key: `${name} line ${at}`, x: box.x + room.x, y: box.y + room.y, target }, [
-    rect({ x: 0, y: 0, width, height: side }, 7 * k, { fill: tone === 'plain' ? 'well' : `${tone}-bg`, ...paint }),
+    rect({ x: 0, y: 0, width, height: side }, 7 * k, {
+      fill: tone === 'plain' ? 'well' : `${tone}-bg`,
+      ...paint,
+    }),
     centred(value, { x: width / 2, y: side / 2 - 0.5 }, small, inkOf(tone, 'ink')),
-    text(words, { x: width + 6 * k, y: side / 2 }, small, { fill: inkOf(tone), room: room.width - width - 6 * k }),
+    text(words, { x: width + 6 * k, y: side / 2 }, small, {
+      fill: inkOf(tone),
+      room: room.width - width - 6 * k,
+    }),
   ]);
 }
 
@@ -93,30 +147,51 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
   const { k, small, title } = art;
   const [x, width, side] = [12 * k, box.width - 22 * k, small + 12 * k];
   const pitch = side + 6 * k;
-  const shapes: Shape[] = [text(content.title, { x: x + 2 * k, y: 1.15 * title }, title - k, { weight: 700 })];
+  const shapes: Shape[] = [
+    text(content.title, { x: x + 2 * k, y: 1.15 * title }, title - k, { weight: 700 }),
+  ];
   let y = 2.1 * title + controlLines * (CONTROL.side + CONTROL.gap);
   const grows = name === 'producer';
   // The controls show acks and the rate.
   if (grows && content.subtitle !== '' && controlLines < 2) {
-    shapes.push(text(content.subtitle, { x: x + 2 * k, y: y + small * 0.4 }, small, { ...QUIET, room: width }));
+    shapes.push(
+      text(content.subtitle, { x: x + 2 * k, y: y + small * 0.4 }, small, {
+        ...QUIET,
+        room: width,
+      }),
+    );
     y += small * 1.3;
   }
   y += grows ? 4 * k : 0;
   const count = Math.min(LINES_MAX, Math.floor((box.height - y) / pitch));
   const lines = firstLines(content, count);
-  const errors = wrapped(lines.findLast(({ error }) => error !== undefined)?.error ?? '', { room: width, size: small, weight: 500 });
+  const errors = wrapped(lines.findLast(({ error }) => error !== undefined)?.error ?? '', {
+    room: width,
+    size: small,
+    weight: 500,
+  });
   const hasError = y + lines.length * pitch + errors.length * 1.2 * small <= box.height;
   const more = lines.map((line, at) => {
     const mark = lineMark(line, at, { x, y, width, height: side }, place);
     y += pitch;
     if (hasError && line === lines.findLast(({ error }) => error !== undefined))
       for (const words of errors) {
-        shapes.push(text(words, { x, y: y + 0.4 * small }, small, { ...QUIET, fill: inkOf(line.tone), room: width }));
+        shapes.push(
+          text(words, { x, y: y + 0.4 * small }, small, {
+            ...QUIET,
+            fill: inkOf(line.tone),
+            room: width,
+          }),
+        );
         y += 1.2 * small;
       }
     return mark;
   });
-  return { shapes, more, height: grows ? Math.min(box.height, y + (lines.length === 0 ? pitch : 0) + 6 * k) : box.height };
+  return {
+    shapes,
+    more,
+    height: grows ? Math.min(box.height, y + (lines.length === 0 ? pitch : 0) + 6 * k) : box.height,
+  };
 }
 
 function lowList(content: ListCard, place: CardPlace): Filled {
@@ -133,12 +208,24 @@ function lowList(content: ListCard, place: CardPlace): Filled {
   return {
     height: box.height,
     shapes: [
-      text(content.title, { x, y: box.height * (isAlone ? 0.5 : 0.29) }, small + 1, { weight: 700 }),
-      text(shortenText(subtitle, { room: left - x - 4, font: fontOf({ size: small, weight: 500 }) }), { x, y: box.height * 0.72 }, small, QUIET),
+      text(content.title, { x, y: box.height * (isAlone ? 0.5 : 0.29) }, small + 1, {
+        weight: 700,
+      }),
+      text(
+        shortenText(subtitle, { room: left - x - 4, font: fontOf({ size: small, weight: 500 }) }),
+        { x, y: box.height * 0.72 },
+        small,
+        QUIET,
+      ),
     ],
     more: lines.map((line, at) => {
       const row = isNarrow ? 1 : lines.length === 1 ? 0.5 : at;
-      return lineMark(line, at, { x: left, y: 4 * k + row * (side + 2 * k), width: box.width - left - 6 * k, height: side }, place);
+      return lineMark(
+        line,
+        at,
+        { x: left, y: 4 * k + row * (side + 2 * k), width: box.width - left - 6 * k, height: side },
+        place,
+      );
     }),
   };
 }
@@ -150,13 +237,24 @@ function fields(content: FieldCard, { box, art }: CardPlace, isLow: boolean): Fi
   const x = 14 * k;
   const radius = Math.min(small * 0.74, 11.5);
   const [labelY, valueY] = isLow ? [height * 0.26, height * 0.69] : [height * 0.43, height * 0.635];
-  const chips = (brokers: readonly number[], from: number, y: number, end: number, fill: string, most = radius): Shape[] => {
+  const chips = (
+    brokers: readonly number[],
+    from: number,
+    y: number,
+    end: number,
+    fill: string,
+    most = radius,
+  ): Shape[] => {
     const pitch = Math.min(2 * most + 2 * k, (end - from) / Math.max(1, brokers.length));
-    return brokers.flatMap((broker, at) => chip(broker, { x: from + (at + 0.5) * pitch - k, y }, pitch / 2 - k, fill));
+    return brokers.flatMap((broker, at) =>
+      chip(broker, { x: from + (at + 0.5) * pitch - k, y }, pitch / 2 - k, fill),
+    );
   };
   const field = (name: string, from: number, brokers: readonly number[], fill: string): Shape[] => [
     text(name, { x: from, y: labelY }, small, QUIET),
-    ...(brokers.length === 0 ? [text(stage().none, { x: from, y: valueY }, small, { fill: 'bad' })] : chips(brokers, from, valueY, width - 8 * k, fill)),
+    ...(brokers.length === 0
+      ? [text(stage().none, { x: from, y: valueY }, small, { fill: 'bad' })]
+      : chips(brokers, from, valueY, width - 8 * k, fill)),
   ];
   const leaderX = isLow ? width - 17.2 * small : x;
   const epochX = leaderX + 4.1 * small;
@@ -166,15 +264,35 @@ function fields(content: FieldCard, { box, art }: CardPlace, isLow: boolean): Fi
   return {
     height,
     shapes: [
-      text(content.title, { x, y: isLow ? height * (extra ? 0.29 : 0.5) : height * 0.19 }, isLow ? small + 1 : title - k, { weight: 700, fill: content.isDown ? 'ink2' : 'ink' }),
+      text(
+        content.title,
+        { x, y: isLow ? height * (extra ? 0.29 : 0.5) : height * 0.19 },
+        isLow ? small + 1 : title - k,
+        { weight: 700, fill: content.isDown ? 'ink2' : 'ink' },
+      ),
       ...(leader === null ? [] : field(t().leader, leaderX, leader, 'ink')),
-      ...(epoch === null ? [] : [text(t().epoch, { x: epochX, y: labelY }, small, QUIET), ...hexagon(epoch, { x: epochX + radius, y: valueY }, radius * 1.12)]),
+      ...(epoch === null
+        ? []
+        : [
+            text(t().epoch, { x: epochX, y: labelY }, small, QUIET),
+            ...hexagon(epoch, { x: epochX + radius, y: valueY }, radius * 1.12),
+          ]),
       ...(isr === null ? [] : field('ISR', isrX, isr, 'ok')),
       ...(extra === null
         ? []
         : [
-            text(extra.text, { x, y: extraY }, small, { fill: inkOf(extra.tone), room: extraEnd - x }),
-            ...chips(extra.brokers, x + widthOf(extra.text, small, 600) + 7 * k, extraY, extraEnd, 'ink2', small * 0.64),
+            text(extra.text, { x, y: extraY }, small, {
+              fill: inkOf(extra.tone),
+              room: extraEnd - x,
+            }),
+            ...chips(
+              extra.brokers,
+              x + widthOf(extra.text, small, 600) + 7 * k,
+              extraY,
+              extraEnd,
+              'ink2',
+              small * 0.64,
+            ),
           ]),
     ],
   };

@@ -1,8 +1,23 @@
 /** Gives the cluster view its places: a replica is a tile, which is green while it is in the ISR. */
-import { bottomOf, grow, middleOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import {
+  bottomOf,
+  grow,
+  middleOf,
+  rightOf,
+  type Box,
+  type Point,
+} from '../../../ui/layout/geometry';
 import type { ClusterContent, Column, Tile } from '../content/cluster';
 import type { Request } from '../content/content';
-import { crown, diskSign, hollowCrown, inSyncTile, label, outline, outOfSyncTile } from '../marks/brokers';
+import {
+  crown,
+  diskSign,
+  hollowCrown,
+  inSyncTile,
+  label,
+  outline,
+  outOfSyncTile,
+} from '../marks/brokers';
 import { RECORDS, tag } from '../marks/logs';
 import type { Mark } from '../marks/mark';
 import { centred, fontOf, ORIGIN, text, widthOf } from '../marks/shapes';
@@ -19,7 +34,11 @@ import { linkSign, type CardBoxes } from './wires';
 /** Where the producer's controls stand, beside its card. */
 const PRODUCER_CONTROLS = { x: 12, y: 558, width: 156, height: 104 };
 
-export function clusterPicture(content: ClusterContent, given: Artboard, needs: ControlNeeds | null = null): Picture {
+export function clusterPicture(
+  content: ClusterContent,
+  given: Artboard,
+  needs: ControlNeeds | null = null,
+): Picture {
   const { heads, columns } = content;
   const { rows: room, withControls } = given.cluster;
   const { k, small } = given;
@@ -28,7 +47,11 @@ export function clusterPicture(content: ClusterContent, given: Artboard, needs: 
   const gap = (heads.length > 4 ? 6 : 12) * k;
   const base = Math.min(art.tallestRow, (room.height + gap) / heads.length - gap);
   const top = room.y + (room.height + gap - heads.length * (base + gap)) / 2;
-  const rowAt = (broker: unknown): Box => ({ ...room, y: top + heads.findIndex((head) => head.broker === broker) * (base + gap), height: base });
+  const rowAt = (broker: unknown): Box => ({
+    ...room,
+    y: top + heads.findIndex((head) => head.broker === broker) * (base + gap),
+    height: base,
+  });
   const place = controlsPlace(art, base >= 96 ? 0 : Infinity, needs);
   const left = room.x + art.cluster.headWidth + (place === 'beside' ? BESIDE : 0);
   // The end of each row is kept for its link's sign and its requests.
@@ -39,22 +62,59 @@ export function clusterPicture(content: ClusterContent, given: Artboard, needs: 
     const inset = Math.min(6 * k, pitch * 0.06);
     return { x: left + column * pitch + inset, y, width: pitch - 2 * inset, height };
   };
-  const hasProducerControls = withControls !== undefined && needs?.things.includes('producer') === true && !needs.isForFinger && !needs.isInvitation;
-  const boxes = art.cards && ((hasProducerControls ? withControls : art.cluster.cards) ?? art.cards);
-  const alone = boxes && content.consumer === null && boxes.consumer.y > boxes.producer.y && art.isRoomy && !hasProducerControls;
+  const hasProducerControls =
+    withControls !== undefined &&
+    needs?.things.includes('producer') === true &&
+    !needs.isForFinger &&
+    !needs.isInvitation;
+  const boxes =
+    art.cards && ((hasProducerControls ? withControls : art.cluster.cards) ?? art.cards);
+  const alone =
+    boxes &&
+    content.consumer === null &&
+    boxes.consumer.y > boxes.producer.y &&
+    art.isRoomy &&
+    !hasProducerControls;
   const cards = cardMarks(content, art, {
-    boxes: alone ? { ...boxes, producer: { ...boxes.producer, height: bottomOf(boxes.consumer) - boxes.producer.y } } : boxes,
+    boxes: alone
+      ? {
+          ...boxes,
+          producer: { ...boxes.producer, height: bottomOf(boxes.consumer) - boxes.producer.y },
+        }
+      : boxes,
     needs,
     producerControls: hasProducerControls ? PRODUCER_CONTROLS : undefined,
   });
-  const endOf = (broker: unknown): Point => ({ x: rightOf(room) - end / 2 - k, y: middleOf(rowAt(broker)) });
+  const endOf = (broker: unknown): Point => ({
+    x: rightOf(room) - end / 2 - k,
+    y: middleOf(rowAt(broker)),
+  });
   const names = columns.map(({ name }) => name);
   const bottom = bottomOf(rowAt(heads.at(-1)?.broker));
   const radius = Math.min(13 * k, base / 4 + 2);
   const marks = [
-    ...heads.flatMap((head) => headMarks(head, { box: rowAt(head.broker), base, width: art.cluster.headWidth, controls: place }, art, needs)),
+    ...heads.flatMap((head) =>
+      headMarks(
+        head,
+        { box: rowAt(head.broker), base, width: art.cluster.headWidth, controls: place },
+        art,
+        needs,
+      ),
+    ),
     ...columns.flatMap((column, at) => [
-      ...(boxes === null ? [] : headingMarks(column, { x: left + at * pitch, y: top - 3.5 * small - 10 * k, width: pitch, height: bottom - top + 3.5 * small + 14 * k }, names, art)),
+      ...(boxes === null
+        ? []
+        : headingMarks(
+            column,
+            {
+              x: left + at * pitch,
+              y: top - 3.5 * small - 10 * k,
+              width: pitch,
+              height: bottom - top + 3.5 * small + 14 * k,
+            },
+            names,
+            art,
+          )),
       ...column.tiles.flatMap((tile) => tileMarks(tile, column, tileAt(at, tile.broker), art)),
     ]),
   ];
@@ -66,7 +126,14 @@ export function clusterPicture(content: ClusterContent, given: Artboard, needs: 
         const sign = { ...endOf(link.broker), y: rowAt(link.broker).y + radius * 0.6 };
         return linkSign(link, { wires: [], sign, angle: 180 }, { art, radius, needs });
       }),
-      ...requestMarks(content.requests, art, (request) => routeIn(request, art, { cards: cards.boxes, endOf, tileAt, y: (bottomOf(room) + boxes.controller.y) / 2 })),
+      ...requestMarks(content.requests, art, (request) =>
+        routeIn(request, art, {
+          cards: cards.boxes,
+          endOf,
+          tileAt,
+          y: (bottomOf(room) + boxes.controller.y) / 2,
+        }),
+      ),
     );
   return {
     marks: byLayer(marks),
@@ -77,9 +144,13 @@ export function clusterPicture(content: ClusterContent, given: Artboard, needs: 
       small,
       replicasOf(name) {
         const at = names.indexOf(name ?? '');
-        return columns[at]?.tiles.map(({ broker }) => ({ brokerId: broker, box: tileAt(at, broker) })) ?? [];
+        return (
+          columns[at]?.tiles.map(({ broker }) => ({ brokerId: broker, box: tileAt(at, broker) })) ??
+          []
+        );
       },
-      headOf: (broker) => (broker === null ? undefined : { ...rowAt(broker), width: art.cluster.headWidth }),
+      headOf: (broker) =>
+        broker === null ? undefined : { ...rowAt(broker), width: art.cluster.headWidth },
       cardOf: (name) => cards.boxes[name],
       signOf: (ends) => ends.filter((each) => typeof each === 'number').map(endOf)[0],
       log: null,
@@ -88,19 +159,51 @@ export function clusterPicture(content: ClusterContent, given: Artboard, needs: 
 }
 
 /** A narrow column has its partition's number and a sign, in place of its name and its state. */
-function headingMarks(column: Column, box: Box, names: readonly string[], art: Artboard): readonly Mark[] {
+function headingMarks(
+  column: Column,
+  box: Box,
+  names: readonly string[],
+  art: Artboard,
+): readonly Mark[] {
   const { k, small, title } = art;
   const { name, state, description } = column;
   const { width } = box;
   const size = width >= 6.5 * title ? title - k : small;
-  const words = width < 4 * small ? column.number : shortenValue(name, { room: width - 4, font: fontOf({ size, weight: 700 }) }, () => names);
-  const at = (part: string, y: number) => ({ key: `${part} ${name}`, x: box.x + width / 2, y: box.y + y });
-  const target = targetOf({ selection: null, description }, { ...box, x: -width / 2, y: -0.9 * small }, { testId: `partition-${name}`, order: ORDER.partition, opens: name });
+  const words =
+    width < 4 * small
+      ? column.number
+      : shortenValue(name, { room: width - 4, font: fontOf({ size, weight: 700 }) }, () => names);
+  const at = (part: string, y: number) => ({
+    key: `${part} ${name}`,
+    x: box.x + width / 2,
+    y: box.y + y,
+  });
+  const target = targetOf(
+    { selection: null, description },
+    { ...box, x: -width / 2, y: -0.9 * small },
+    { testId: `partition-${name}`, order: ORDER.partition, opens: name },
+  );
   const hasWords = width >= 9 * small;
   return [
-    label(art, { ...at('name', 0.9 * small), target }, [centred(words, ORIGIN, size, 'ink', width)]),
-    tag(art, at('state', 2.65 * small), { ...state, text: hasWords ? state.text : state.sign, look: 'pale', height: 1.6 * small, width: Math.min(width - 6 * k, hasWords ? Infinity : 3 * small) }),
-    ...(column.isSubject ? [outline(art, { key: `outline ${name}`, x: box.x, y: box.y }, { box: { ...box, x: 0, y: -2 * k }, tone: 'plain' })] : []),
+    label(art, { ...at('name', 0.9 * small), target }, [
+      centred(words, ORIGIN, size, 'ink', width),
+    ]),
+    tag(art, at('state', 2.65 * small), {
+      ...state,
+      text: hasWords ? state.text : state.sign,
+      look: 'pale',
+      height: 1.6 * small,
+      width: Math.min(width - 6 * k, hasWords ? Infinity : 3 * small),
+    }),
+    ...(column.isSubject
+      ? [
+          outline(
+            art,
+            { key: `outline ${name}`, x: box.x, y: box.y },
+            { box: { ...box, x: 0, y: -2 * k }, tone: 'plain' },
+          ),
+        ]
+      : []),
   ];
 }
 
@@ -108,7 +211,11 @@ function headingMarks(column: Column, box: Box, names: readonly string[], art: A
 function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard): readonly Mark[] {
   const { k, small } = art;
   const { broker, role, inIsr, disk } = tile;
-  const at = (part: string, point: Point) => ({ key: `${part} ${name} ${broker}`, x: point.x, y: point.y });
+  const at = (part: string, point: Point) => ({
+    key: `${part} ${name} ${broker}`,
+    x: point.x,
+    y: point.y,
+  });
   const own = { ...box, x: 0, y: 0 };
   const inset = Math.min(12 * k, box.width * 0.08);
   const hasLine = box.height >= 3.4 * small;
@@ -116,24 +223,72 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
   const lineY = hasLine ? box.y + box.height * 0.25 : middleOf(box);
   const crownSize = Math.min(1.7 * small, box.height, box.width);
   const hasCrown = leader === broker || role === 'deposed';
-  const crownAt = { x: box.x + (box.width < 2 * crownSize ? box.width / 2 : inset + crownSize * 0.38), y: lineY };
-  const size = Math.min(36 * k, hasLine ? box.height * 0.44 : box.height - 4 * k, box.width - 2 * inset);
+  const crownAt = {
+    x: box.x + (box.width < 2 * crownSize ? box.width / 2 : inset + crownSize * 0.38),
+    y: lineY,
+  };
+  const size = Math.min(
+    36 * k,
+    hasLine ? box.height * 0.44 : box.height - 4 * k,
+    box.width - 2 * inset,
+  );
   const start = box.x + inset + (hasLine || !hasCrown ? 0 : crownSize);
-  const count = Math.max(0, Math.floor((rightOf(box) - inset - start + 3 * k + 0.01) / (size + 3 * k)));
+  const count = Math.max(
+    0,
+    Math.floor((rightOf(box) - inset - start + 3 * k + 0.01) / (size + 3 * k)),
+  );
   const y = hasLine ? box.y + box.height * 0.69 : middleOf(box);
   const wordsX = box.x + inset + (hasCrown ? crownSize * 0.95 : 2 * k);
   const diskX = rightOf(box) - inset - widthOf('0', small);
   const hasDisk = disk !== null && hasLine && box.width >= 4.5 * small;
-  const target = targetOf({ selection: null, description: tile.description }, own, { testId: `replica-${role}`, order: ORDER.partition, opens: name, isQuiet: true });
+  const target = targetOf({ selection: null, description: tile.description }, own, {
+    testId: `replica-${role}`,
+    order: ORDER.partition,
+    opens: name,
+    isQuiet: true,
+  });
   const wordsRoom = (hasDisk ? diskX - 1.2 * small : rightOf(box) - 2) - wordsX;
   return [
-    inIsr ? inSyncTile(art, { ...at('tile', box), target }, { box: own, leads: role === 'leader' }) : outOfSyncTile(art, { ...at('tile', box), target }, { box: own }),
-    ...(hasCrown ? [(role === 'leader' ? crown : hollowCrown)(art, leader === broker ? { key: `crown ${name}`, ...crownAt } : at('crown', crownAt), crownSize)] : []),
-    ...(hasWords ? [label(art, at('role', { x: wordsX, y: lineY }), [text(tile.label, ORIGIN, small, { fill: role === 'deposed' ? 'warn' : inIsr ? 'ok' : 'ink2', weight: role === 'leader' ? 700 : 500, room: wordsRoom })])] : []),
-    ...(hasDisk ? [diskSign(art, at('disk', { x: diskX - 0.6 * small, y: lineY }), 1.1 * small), label(art, at('disk number', { x: diskX, y: lineY }), [text(`${disk}`, ORIGIN, small, { fill: 'ink2' })])] : []),
-    ...tile.records.slice(Math.max(0, tile.records.length - count)).map(({ offset, state, value, epoch }, place) =>
-      RECORDS[state](art, at(`record ${offset}`, { x: start + size / 2 + place * (size + 3 * k), y }), { value, epoch, width: size, height: size, isFaint: role === 'offline' }),
-    ),
+    inIsr
+      ? inSyncTile(art, { ...at('tile', box), target }, { box: own, leads: role === 'leader' })
+      : outOfSyncTile(art, { ...at('tile', box), target }, { box: own }),
+    ...(hasCrown
+      ? [
+          (role === 'leader' ? crown : hollowCrown)(
+            art,
+            leader === broker ? { key: `crown ${name}`, ...crownAt } : at('crown', crownAt),
+            crownSize,
+          ),
+        ]
+      : []),
+    ...(hasWords
+      ? [
+          label(art, at('role', { x: wordsX, y: lineY }), [
+            text(tile.label, ORIGIN, small, {
+              fill: role === 'deposed' ? 'warn' : inIsr ? 'ok' : 'ink2',
+              weight: role === 'leader' ? 700 : 500,
+              room: wordsRoom,
+            }),
+          ]),
+        ]
+      : []),
+    ...(hasDisk
+      ? [
+          diskSign(art, at('disk', { x: diskX - 0.6 * small, y: lineY }), 1.1 * small),
+          label(art, at('disk number', { x: diskX, y: lineY }), [
+            text(`${disk}`, ORIGIN, small, { fill: 'ink2' }),
+          ]),
+        ]
+      : []),
+    ...tile.records
+      .slice(Math.max(0, tile.records.length - count))
+      .map(({ offset, state, value, epoch }, place) =>
+        RECORDS[state](
+          art,
+          at(`record ${offset}`, { x: start + size / 2 + place * (size + 3 * k), y }),
+          { value, epoch, width: size, height: size, isFaint: role === 'offline' },
+        ),
+      ),
   ];
 }
 
@@ -141,17 +296,47 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
 function routeIn(
   request: Request,
   art: Artboard,
-  { cards, endOf, tileAt, y }: { cards: CardBoxes; endOf: (broker: unknown) => Point; tileAt: (column: number, broker: unknown) => Box; y: number },
+  {
+    cards,
+    endOf,
+    tileAt,
+    y,
+  }: {
+    cards: CardBoxes;
+    endOf: (broker: unknown) => Point;
+    tileAt: (column: number, broker: unknown) => Box;
+    y: number;
+  },
 ): Route | null {
   const { card, client, partition } = request;
-  const size = card === null ? tokenSize(art, { ...request, record: null }) : { width: 15 * art.small, height: 1.7 * art.small };
+  const size =
+    card === null
+      ? tokenSize(art, { ...request, record: null })
+      : { width: 15 * art.small, height: 1.7 * art.small };
   const middle = (box: Box): Point => ({ x: box.x + box.width / 2, y: middleOf(box) });
   const gap = (x: number): Point => ({ x: Math.min(x, art.width - size.width / 2 - 4), y });
-  const [from, to] = [request.requester, request.receiver].map((end): readonly [inside: Point, rest: Point] | null => {
-    const box = cards[end === 'controller' ? end : (client ?? 'controller')];
-    if (typeof end === 'number') return [request.record === null && request.sign !== 'check' ? endOf(end) : middle(tileAt(partition, end)), card === null ? endOf(end) : gap(Infinity)];
-    if (box === undefined) return null;
-    return [middle(box), box.y > y ? gap(card === null ? middle(box).x : Infinity) : card === null ? { x: rightOf(box) - size.width / 2, y: bottomOf(box) + size.height * 0.2 } : gap(Infinity)];
-  });
-  return from && to ? { way: [from[0], from[1], to[1], to[0]], requester: 1, receiver: 2, size } : null;
+  const [from, to] = [request.requester, request.receiver].map(
+    (end): readonly [inside: Point, rest: Point] | null => {
+      const box = cards[end === 'controller' ? end : (client ?? 'controller')];
+      if (typeof end === 'number')
+        return [
+          request.record === null && request.sign !== 'check'
+            ? endOf(end)
+            : middle(tileAt(partition, end)),
+          card === null ? endOf(end) : gap(Infinity),
+        ];
+      if (box === undefined) return null;
+      return [
+        middle(box),
+        box.y > y
+          ? gap(card === null ? middle(box).x : Infinity)
+          : card === null
+            ? { x: rightOf(box) - size.width / 2, y: bottomOf(box) + size.height * 0.2 }
+            : gap(Infinity),
+      ];
+    },
+  );
+  return from && to
+    ? { way: [from[0], from[1], to[1], to[0]], requester: 1, receiver: 2, size }
+    : null;
 }

@@ -25,75 +25,185 @@ function wayOf(follower: PlacedRow, source: PlacedRow, offset: number, grid: Gri
   // A broker that does not lead has no bars, so a fetch stops at the edge of its row.
   const inset = Math.min(14 * grid.art.k, source.base / 4);
   const y = barY ?? (follower.y > source.y ? bottomOf(source.box) - inset : source.box.y + inset);
-  return [{ x: grid.slotX(follower.next), y: follower.y }, { x, y: follower.y }, { x, y }, { x: barY === undefined ? x : grid.slotX(offset), y }];
+  return [
+    { x: grid.slotX(follower.next), y: follower.y },
+    { x, y: follower.y },
+    { x, y },
+    { x: barY === undefined ? x : grid.slotX(offset), y },
+  ];
 }
 
 /** The copy that a request or response carries. It lies over its carrier, and a batch is a stack. */
-export function copyMark(art: Artboard, placing: Placing, record: NonNullable<Fetch['record']>, size: Size): Mark {
-  const copy = RECORDS[record.state](art, placing, { value: record.value, epoch: record.epoch, ...size });
+export function copyMark(
+  art: Artboard,
+  placing: Placing,
+  record: NonNullable<Fetch['record']>,
+  size: Size,
+): Mark {
+  const copy = RECORDS[record.state](art, placing, {
+    value: record.value,
+    epoch: record.epoch,
+    ...size,
+  });
   const box = { x: -size.width / 2, y: -size.height / 2, width: size.width, height: size.height };
   const [shift, radius] = [record.isStack ? 4 * art.k : 0, size.height * 0.22];
   const under = [
-    rect({ ...box, x: box.x + shift, y: box.y - shift }, radius, { fill: 'card', stroke: record.isStack ? epochColour(record.epoch) : 'card', strokeWidth: 1.5 }),
+    rect({ ...box, x: box.x + shift, y: box.y - shift }, radius, {
+      fill: 'card',
+      stroke: record.isStack ? epochColour(record.epoch) : 'card',
+      strokeWidth: 1.5,
+    }),
     rect(box, radius, { fill: 'card' }),
   ];
   return { ...copy, layer: LAYERS.indexOf('copies'), shapes: [...under, ...copy.shapes] };
 }
 
-export function fetchMarks(content: Content, grid: Grid): { marks: readonly Mark[]; wires: ReadonlyMap<number, readonly Point[]> } {
+export function fetchMarks(
+  content: Content,
+  grid: Grid,
+): { marks: readonly Mark[]; wires: ReadonlyMap<number, readonly Point[]> } {
   const wires = new Map<number, readonly Point[]>();
   const { first, slots } = content.window;
   const marks = content.links.flatMap((link) => {
     const [follower, source] = [rowOf(grid, link.broker), rowOf(grid, link.peer)];
     if (!link.isFetched || follower === undefined || source === undefined) return [];
-    const own = content.fetches.filter(({ requester, receiver }) => requester === link.broker && receiver === link.peer);
+    const own = content.fetches.filter(
+      ({ requester, receiver }) => requester === link.broker && receiver === link.peer,
+    );
     const known = source.bars.find((bar) => bar.follower === link.broker)?.to;
     const way = wayOf(follower, source, own[0]?.offset ?? known ?? follower.next, grid);
     // While the user has scrolled back, the ends of the logs are out of view.
     const hasHome = follower.next < first + slots;
-    const start = { x: hasHome ? way[0].x + grid.record.width / 2 : grid.edgeX(Infinity), y: way[0].y };
+    const start = {
+      x: hasHome ? way[0].x + grid.record.width / 2 : grid.edgeX(Infinity),
+      y: way[0].y,
+    };
     // The wire runs along the bar's track only as far as a fetch has taken it, so that it cannot be read as a bar.
-    const end = hasHome && own.some(({ at }) => at === 'receiver') ? way[3] : { ...way[3], x: Math.max(way[3].x, grid.edgeX(Infinity)) };
+    const end =
+      hasHome && own.some(({ at }) => at === 'receiver')
+        ? way[3]
+        : { ...way[3], x: Math.max(way[3].x, grid.edgeX(Infinity)) };
     const points = [start, way[1], way[2], end];
     wires.set(link.broker, points);
     const [fetch] = own;
     const colour = fetch?.record ? epochColour(fetch.record.epoch) : undefined;
     const at = (name: string, point: Point) => ({ key: `${name} ${link.broker}`, ...point });
     return [
-      innerWire(grid.art, at(`fetch wire ${link.peer}`, ORIGIN), { points, state: link.state, isIdle: link.isIdle, busy: colour }),
-      ...(hasHome && follower.state !== 'down' ? [emptySlot(grid.art, at(`slot ${follower.next}`, way[0]), { ...grid.record, colour: colour ?? 'ink3' })] : []),
-      ...(fetch && link.state === 'open' ? [directionOf(fetch, link, { way, start, colour }, grid)] : []),
-      ...(hasHome ? own.flatMap((each, place) => carrierMarks(each, way, { grid, source, isCovered: own.slice(0, place).some((other) => other.at === each.at) })) : []),
+      innerWire(grid.art, at(`fetch wire ${link.peer}`, ORIGIN), {
+        points,
+        state: link.state,
+        isIdle: link.isIdle,
+        busy: colour,
+      }),
+      ...(hasHome && follower.state !== 'down'
+        ? [
+            emptySlot(grid.art, at(`slot ${follower.next}`, way[0]), {
+              ...grid.record,
+              colour: colour ?? 'ink3',
+            }),
+          ]
+        : []),
+      ...(fetch && link.state === 'open'
+        ? [directionOf(fetch, link, { way, start, colour }, grid)]
+        : []),
+      ...(hasHome
+        ? own.flatMap((each, place) =>
+            carrierMarks(each, way, {
+              grid,
+              source,
+              isCovered: own.slice(0, place).some((other) => other.at === each.at),
+            }),
+          )
+        : []),
     ];
   });
   return { marks, wires };
 }
 
 /** A request's arrow points along the gutter towards the leader, and a response's into the follower's slot. */
-function directionOf(fetch: Fetch, { broker }: Link, { way, start, colour }: { way: Way; start: Point; colour: string | undefined }, { art, rows }: Grid): Mark {
+function directionOf(
+  fetch: Fetch,
+  { broker }: Link,
+  { way, start, colour }: { way: Way; start: Point; colour: string | undefined },
+  { art, rows }: Grid,
+): Mark {
   const [, lane, turn] = way;
   const up = Math.sign(turn.y - lane.y);
   const key = `direction ${broker} ${fetch.isResponse}`;
   return fetch.isResponse
-    ? arrowhead(art, { key, x: start.x + 5 * art.k, y: start.y }, { angle: 180, colour: colour ?? 'ink3' })
-    : arrowhead(art, { key, x: lane.x, y: lane.y + up * Math.min(Math.abs(turn.y - lane.y) / 2, (rows[0]?.base ?? 0) * 0.36) }, { angle: 90 * up, colour: 'ink3' });
+    ? arrowhead(
+        art,
+        { key, x: start.x + 5 * art.k, y: start.y },
+        { angle: 180, colour: colour ?? 'ink3' },
+      )
+    : arrowhead(
+        art,
+        {
+          key,
+          x: lane.x,
+          y: lane.y + up * Math.min(Math.abs(turn.y - lane.y) / 2, (rows[0]?.base ?? 0) * 0.36),
+        },
+        { angle: 90 * up, colour: 'ink3' },
+      );
 }
 
-function carrierMarks(fetch: Fetch, way: Way, { grid, source, isCovered }: { grid: Grid; source: PlacedRow; isCovered: boolean }): readonly Mark[] {
+function carrierMarks(
+  fetch: Fetch,
+  way: Way,
+  { grid, source, isCovered }: { grid: Grid; source: PlacedRow; isCovered: boolean },
+): readonly Mark[] {
   const { art, density, record: slot } = grid;
   const { k, small } = art;
   const { key, record, isDelivered } = fetch;
   const stop = fetch.at === 'receiver' ? 3 : 0;
   const hasBar = source.barYs.has(Number(fetch.requester));
   const low = Math.min(small + 9 * k, stop === 3 ? density.bar - 1 : slot.height - 2);
-  const pill = stop === 3 && !hasBar ? square(Math.min(small + 5 * k, source.base / 2)) : { width: low > small ? Math.min(slot.width + 4 * k, 4 * small) : 1.8 * low, height: low };
+  const pill =
+    stop === 3 && !hasBar
+      ? square(Math.min(small + 5 * k, source.base / 2))
+      : { width: low > small ? Math.min(slot.width + 4 * k, 4 * small) : 1.8 * low, height: low };
   const size = record !== null && stop === 0 ? slot : pill;
   const placing = { ...way[stop], way, stop, opacity: isCovered ? 0 : 1 };
-  const target = isDelivered ? undefined : targetOf(fetch, size, { testId: 'fetch', order: ORDER.message, group: 'messages' });
-  const carrier = fetchCarrier(art, { key, ...placing, enters: { ...way[0], stop: 0 }, target }, { ...size, tone: fetch.tone, isStuck: fetch.isStuck, isBacking: record !== null, sign: record === null ? fetch.sign : '', epoch: record === null ? fetch.epoch : null });
+  const target = isDelivered
+    ? undefined
+    : targetOf(fetch, size, { testId: 'fetch', order: ORDER.message, group: 'messages' });
+  const carrier = fetchCarrier(
+    art,
+    { key, ...placing, enters: { ...way[0], stop: 0 }, target },
+    {
+      ...size,
+      tone: fetch.tone,
+      isStuck: fetch.isStuck,
+      isBacking: record !== null,
+      sign: record === null ? fetch.sign : '',
+      epoch: record === null ? fetch.epoch : null,
+    },
+  );
   if (record === null) return [carrier];
   const inset = isDelivered ? 0 : Math.min(8 * k, size.height / 6);
-  const copy = { width: stop === 0 ? size.width - inset : Math.min(size.width - inset, Math.max(size.height * 1.3, small * 0.7 * record.value.length + 6)), height: size.height - inset };
-  const original = { x: grid.slotX(fetch.offset), y: source.y, scale: slot.height / copy.height, stop: 3 };
-  return [carrier, copyMark(art, { key: `${key} copy ${fetch.offset}`, ...placing, enters: original }, record, copy)];
+  const copy = {
+    width:
+      stop === 0
+        ? size.width - inset
+        : Math.min(
+            size.width - inset,
+            Math.max(size.height * 1.3, small * 0.7 * record.value.length + 6),
+          ),
+    height: size.height - inset,
+  };
+  const original = {
+    x: grid.slotX(fetch.offset),
+    y: source.y,
+    scale: slot.height / copy.height,
+    stop: 3,
+  };
+  return [
+    carrier,
+    copyMark(
+      art,
+      { key: `${key} copy ${fetch.offset}`, ...placing, enters: original },
+      record,
+      copy,
+    ),
+  ];
 }

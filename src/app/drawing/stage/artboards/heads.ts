@@ -4,7 +4,16 @@ import t from '#texts/stage';
 import type { Box, Point } from '../../../ui/layout/geometry';
 import { shortenText } from '../../../ui/layout/text';
 import type { Head } from '../content/content';
-import { badge, card, downCard, label, lagRing, outline, pausedSign, pending } from '../marks/brokers';
+import {
+  badge,
+  card,
+  downCard,
+  label,
+  lagRing,
+  outline,
+  pausedSign,
+  pending,
+} from '../marks/brokers';
 import type { ControlPlace, Mark } from '../marks/mark';
 import { fontOf, inkOf, text, widthOf } from '../marks/shapes';
 import type { Artboard } from './artboards';
@@ -20,12 +29,24 @@ export interface HeadPlace {
 }
 
 /** The middle and the radius of a broker's number. In a low row it sits lower, which leaves room for a crown. */
-export function badgeOf({ box, base }: Pick<HeadPlace, 'box' | 'base'>, { head }: Artboard): Point & { radius: number } {
+export function badgeOf(
+  { box, base }: Pick<HeadPlace, 'box' | 'base'>,
+  { head }: Artboard,
+): Point & { radius: number } {
   const radius = Math.min(head.radius, base * 0.36);
-  return { x: box.x + head.x, y: box.y + base / 2 + Math.max(0, Math.min(radius * 0.25, 1.9 * radius - base / 2)), radius };
+  return {
+    x: box.x + head.x,
+    y: box.y + base / 2 + Math.max(0, Math.min(radius * 0.25, 1.9 * radius - base / 2)),
+    radius,
+  };
 }
 
-export function headMarks(head: Head, place: HeadPlace, art: Artboard, needs: ControlNeeds | null): readonly Mark[] {
+export function headMarks(
+  head: Head,
+  place: HeadPlace,
+  art: Artboard,
+  needs: ControlNeeds | null,
+): readonly Mark[] {
   const { broker, status, state, lag, zone } = head;
   const { box, base, width } = place;
   const { k, small, body, title } = art;
@@ -39,7 +60,11 @@ export function headMarks(head: Head, place: HeadPlace, art: Artboard, needs: Co
   const y = base / 2 - (controls === 'below' ? 17 : 0);
   const name = t().broker(broker);
   const nameLook = { fill: state === 'down' ? 'ink2' : 'ink', weight: 700, room } as const;
-  const statusLook = { fill: inkOf(status.tone), weight: status.tone === 'plain' ? 500 : 600, room } as const;
+  const statusLook = {
+    fill: inkOf(status.tone),
+    weight: status.tone === 'plain' ? 500 : 600,
+    room,
+  } as const;
   const zoneRoom = room - widthOf(name, title) - 6 * k;
   const hasZone = zone !== null && zoneRoom > 1.5 * small;
   // A low row has one line, which a status takes unless it is the usual one.
@@ -53,7 +78,12 @@ export function headMarks(head: Head, place: HeadPlace, art: Artboard, needs: Co
       : [text(isUsual ? name : status.text, { x, y }, body, isUsual ? nameLook : statusLook)];
   if (hasZone && lines[0]?.text === name) {
     const words = shortenText(zone, { room: zoneRoom, font: fontOf({ size: small, weight: 500 }) });
-    lines.push(text(words, { x: x + widthOf(name, lines[0].size) + 6 * k, y: lines[0].y + 1 }, small, { fill: 'ink2', weight: 500 }));
+    lines.push(
+      text(words, { x: x + widthOf(name, lines[0].size) + 6 * k, y: lines[0].y + 1 }, small, {
+        fill: 'ink2',
+        weight: 500,
+      }),
+    );
   }
   const { side, gap } = CONTROL;
   const headBox = { x: 0, y: 0, width, height: base };
@@ -61,18 +91,46 @@ export function headMarks(head: Head, place: HeadPlace, art: Artboard, needs: Co
     below: { x, y: y + 23, width: 3 * side + 2 * gap, height: side },
     beside: { x: width - 4, y: y - side / 2, width: BESIDE - gap, height: side },
   };
-  const control: ControlPlace = { key: thingOf(broker), box: controls === null ? headBox : boxes[controls], isFree: controls !== null };
+  const control: ControlPlace = {
+    key: thingOf(broker),
+    box: controls === null ? headBox : boxes[controls],
+    isFree: controls !== null,
+  };
   return [
     (state === 'down' ? downCard : card)(art, at('row', box), { box: own }),
-    ...(head.outline === null ? [] : [head.outline === 'pending' ? pending(art, at('outline', box), { box: own }) : outline(art, at('outline', box), { box: own, tone: head.outline })]),
-    badge(art, at('badge', middle), { broker, radius: lag === null ? radius : radius * 0.82, isDown: state === 'down' }),
-    ...(lag === null ? [] : [lagRing(art, at('lag', middle), { radius: radius * 1.06, share: lag })]),
-    ...(state === 'paused' ? [pausedSign(art, at('paused', { x: middle.x + radius * 0.95, y: middle.y + radius * 0.75 }), radius * 0.48)] : []),
+    ...(head.outline === null
+      ? []
+      : [
+          head.outline === 'pending'
+            ? pending(art, at('outline', box), { box: own })
+            : outline(art, at('outline', box), { box: own, tone: head.outline }),
+        ]),
+    badge(art, at('badge', middle), {
+      broker,
+      radius: lag === null ? radius : radius * 0.82,
+      isDown: state === 'down',
+    }),
+    ...(lag === null
+      ? []
+      : [lagRing(art, at('lag', middle), { radius: radius * 1.06, share: lag })]),
+    ...(state === 'paused'
+      ? [
+          pausedSign(
+            art,
+            at('paused', { x: middle.x + radius * 0.95, y: middle.y + radius * 0.75 }),
+            radius * 0.48,
+          ),
+        ]
+      : []),
     label(
       art,
       {
         ...at('head', box),
-        target: targetOf(head, headBox, { testId: `broker-${broker}`, order: ORDER.broker, group: `broker ${broker}` }),
+        target: targetOf(head, headBox, {
+          testId: `broker-${broker}`,
+          order: ORDER.broker,
+          group: `broker ${broker}`,
+        }),
         ...(hasControls && { control }),
       },
       room > 4 * small ? lines : [],

@@ -5,7 +5,19 @@ import t from '#texts/stage';
 import { bottomOf, clamp, grow, rightOf, type Point } from '../../../ui/layout/geometry';
 import type { Content } from '../content/content';
 import { believedEpoch, crown, hollowCrown, label } from '../marks/brokers';
-import { BARS, epochStart, RECORDS, scrollBar, sequence, tag, tagWidth, tick, track, unflushed, watermark } from '../marks/logs';
+import {
+  BARS,
+  epochStart,
+  RECORDS,
+  scrollBar,
+  sequence,
+  tag,
+  tagWidth,
+  tick,
+  track,
+  unflushed,
+  watermark,
+} from '../marks/logs';
 import type { Mark } from '../marks/mark';
 import { chip, glyph, ORIGIN, rect, text, widthOf } from '../marks/shapes';
 import { badgeOf, crownOn } from './heads';
@@ -24,37 +36,78 @@ export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content):
   const at = (name: string, point: Point) => ({ key: `${name} ${broker}`, ...point });
   const others = () => rows.flatMap(({ records }) => records.map(({ value }) => value));
   const padding = Math.min(6 * k, (row.base - size.height) / 2 - k);
-  const well = grow({ x: 3 * k, y: -size.height / 2, width: end - start - 6 * k, height: size.height }, padding);
+  const well = grow(
+    { x: 3 * k, y: -size.height / 2, width: end - start - 6 * k, height: size.height },
+    padding,
+  );
   const [crownAt, crownSize] = crownOn(badgeOf(row, art));
   const marks = [
-    track(art, at('track', { x: start, y }), { box: well, dots: range(window.slots).map((slot) => (slot + 0.5) * pitch), isDown: state === 'down' }),
+    track(art, at('track', { x: start, y }), {
+      box: well,
+      dots: range(window.slots).map((slot) => (slot + 0.5) * pitch),
+      isDown: state === 'down',
+    }),
   ];
   for (const record of row.records) {
     const { offset, epoch } = record;
     const middle = { x: grid.slotX(offset), y };
     const place = (name: string, point = middle) => at(`${name} ${record.key}`, point);
-    const target = targetOf(record, size, { testId: 'record', order: ORDER.broker, group: `broker ${broker}` });
-    marks.push(RECORDS[record.state](art, { ...place('record'), enters: middle, target }, { value: record.value, epoch, ...size, isFaint: state === 'down', others }));
+    const target = targetOf(record, size, {
+      testId: 'record',
+      order: ORDER.broker,
+      group: `broker ${broker}`,
+    });
+    marks.push(
+      RECORDS[record.state](
+        art,
+        { ...place('record'), enters: middle, target },
+        { value: record.value, epoch, ...size, isFaint: state === 'down', others },
+      ),
+    );
     if (record.isUnflushed) marks.push(unflushed(art, place('unflushed'), size));
     // A low record has no room on its edge.
     if (size.height < 2.2 * small) continue;
     const corner = { x: middle.x - size.width / 2 + 4 * k, y: y - size.height / 2 + 3 * k };
-    if (record.startsEpoch && epoch !== null) marks.push(epochStart(art, place('starts', corner), { epoch, radius: small * 0.66 }));
-    if (record.sequence !== null) marks.push(sequence(art, place('sequence', { x: middle.x, y: y + size.height / 2 + 3 * k }), record.sequence));
+    if (record.startsEpoch && epoch !== null)
+      marks.push(epochStart(art, place('starts', corner), { epoch, radius: small * 0.66 }));
+    if (record.sequence !== null)
+      marks.push(
+        sequence(
+          art,
+          place('sequence', { x: middle.x, y: y + size.height / 2 + 3 * k }),
+          record.sequence,
+        ),
+      );
   }
-  const more = (name: string, x: number, angle: number) => label(art, at(name, { x, y }), [glyph('chevron', ORIGIN, 14 * k, { stroke: 'ink3' }, angle)]);
+  const more = (name: string, x: number, angle: number) =>
+    label(art, at(name, { x, y }), [glyph('chevron', ORIGIN, 14 * k, { stroke: 'ink3' }, angle)]);
   if (window.first > 0) marks.push(more('earlier', start - 8 * k, 180));
   if (row.next > window.first + window.slots) marks.push(more('later', end + 6 * k, 0));
-  if (row.note !== null) marks.push(backedWords(grid, at('note', { x: end - 6 * k, y }), row.note, 'well'));
-  if (row.epoch !== null) marks.push(believedEpoch(art, at('epoch', { x: grid.left + art.gutter.epochX, y }), { epoch: row.epoch, radius: Math.min(18 * k, row.base * 0.42) }));
+  if (row.note !== null)
+    marks.push(backedWords(grid, at('note', { x: end - 6 * k, y }), row.note, 'well'));
+  if (row.epoch !== null)
+    marks.push(
+      believedEpoch(art, at('epoch', { x: grid.left + art.gutter.epochX, y }), {
+        epoch: row.epoch,
+        radius: Math.min(18 * k, row.base * 0.42),
+      }),
+    );
   // The partition has one crown, which travels in an election.
   if (row.crown === 'deposed') marks.push(hollowCrown(art, at('crown', crownAt), crownSize));
-  else if (row.crown !== null) marks.push((row.crown === 'leader' ? crown : hollowCrown)(art, { key: 'crown', ...crownAt }, crownSize));
+  else if (row.crown !== null)
+    marks.push(
+      (row.crown === 'leader' ? crown : hollowCrown)(art, { key: 'crown', ...crownAt }, crownSize),
+    );
   return marks;
 }
 
 /** Words that end at a point, over whatever line runs there. */
-function backedWords({ art }: Grid, at: Point & { key: string }, words: string, fill: string): Mark {
+function backedWords(
+  { art }: Grid,
+  at: Point & { key: string },
+  words: string,
+  fill: string,
+): Mark {
   const [width, height] = [widthOf(words, art.small, 500) + 8 * art.k, art.small + 2];
   return label(art, at, [
     rect({ x: -width, y: -height / 2, width, height }, height / 2, { fill }),
@@ -71,18 +124,38 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
   const radius = Math.min(10 * k + 1, density.bar / 2 - 0.5);
   const ys = row.bars.flatMap(({ follower }) => row.barYs.get(follower) ?? []);
   if (ys.length === 0) return [];
-  const caption = { key: `fetched by ${row.broker}`, x: start - 8 * k - (isLabelled ? 2 * radius + 8 * k : 0), y: (Math.min(...ys) + Math.max(...ys)) / 2 };
+  const caption = {
+    key: `fetched by ${row.broker}`,
+    x: start - 8 * k - (isLabelled ? 2 * radius + 8 * k : 0),
+    y: (Math.min(...ys) + Math.max(...ys)) / 2,
+  };
   return [
-    ...(ys.length * density.bar < small ? [] : [label(art, caption, [text(t().fetchedBy, ORIGIN, small, { ...QUIET, anchor: 'end' })])]),
+    ...(ys.length * density.bar < small
+      ? []
+      : [label(art, caption, [text(t().fetchedBy, ORIGIN, small, { ...QUIET, anchor: 'end' })])]),
     ...row.bars.flatMap((bar) => {
       const { follower, to, state } = bar;
-      const at = (name: string, x: number) => ({ key: `${name} ${row.broker} ${follower}`, x, y: row.barYs.get(follower) ?? 0 });
+      const at = (name: string, x: number) => ({
+        key: `${name} ${row.broker} ${follower}`,
+        x,
+        y: row.barYs.get(follower) ?? 0,
+      });
       const height = Math.min(10 * k, density.bar * 0.62);
-      const target = targetOf(bar, { x: 0, y: -height / 2, width: end - start, height }, { testId: `progress-${follower}`, order: ORDER.watermark });
+      const target = targetOf(
+        bar,
+        { x: 0, y: -height / 2, width: end - start, height },
+        { testId: `progress-${follower}`, order: ORDER.watermark },
+      );
       const isUnfetched = to === null && density.bar >= small + 2 && !docked.includes(follower);
       return [
-        BARS[state](art, { ...at('bar', start), target }, { x: 0, length: end - start, filled: grid.edgeX(to ?? 0) - start, height }),
-        ...(isLabelled ? [label(art, at('follower', start - 8 * k - radius), chip(follower, ORIGIN, radius))] : []),
+        BARS[state](
+          art,
+          { ...at('bar', start), target },
+          { x: 0, length: end - start, filled: grid.edgeX(to ?? 0) - start, height },
+        ),
+        ...(isLabelled
+          ? [label(art, at('follower', start - 8 * k - radius), chip(follower, ORIGIN, radius))]
+          : []),
         ...(isUnfetched ? [backedWords(grid, at('unfetched', end), t().noFetch, 'card')] : []),
       ];
     }),
@@ -90,36 +163,51 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
 }
 
 /** The ISR's tags and the high watermarks, whose flags stay clear of those tags. */
-export function tagMarks(content: Content, grid: Grid, needs: ControlNeeds | null): readonly Mark[] {
+export function tagMarks(
+  content: Content,
+  grid: Grid,
+  needs: ControlNeeds | null,
+): readonly Mark[] {
   const { art, density, rows, enclosures } = grid;
   const { isr } = content;
   const height = density.tag;
   const left = grid.left - density.pad;
   const hasMinimum = needs?.things.includes('isr') === true;
   const isFree = hasMinimum && art.isRoomy === true && !needs.isForFinger;
-  const heads = enclosures.flatMap(({ members }) => rows.find(({ broker }) => broker === members[0]) ?? []);
-  const tagged = heads.length === 0 ? rows.slice(0, 1) : heads.slice(0, density.tagsOnTop ? 1 : Infinity);
-  const tags = isr === null || height === 0 ? [] : tagged.map((row, at) => {
-    const hasControl = at === 0 && isFree;
-    const words = hasControl ? 'ISR' : isr.text;
-    const width = tagWidth(words, art);
-    const size = { width, height };
-    const control = hasControl
-      ? { x: width / 2 + CONTROL.gap, y: -CONTROL.side / 2 - 1, width: MINIMUM_WIDTH, height: CONTROL.side }
-      : { x: -width / 2, y: -height / 2, ...size };
-    const mark = tag(
-      art,
-      {
-        key: `isr ${at}`,
-        x: left + width / 2,
-        y: row.tagY,
-        target: targetOf(isr, size, { testId: 'isr', order: ORDER.isr, group: 'isr' }),
-        ...(at === 0 && hasMinimum && { control: { key: 'isr', box: control, isFree } }),
-      },
-      { text: words, tone: isr.tone, height, look: 'solid' },
-    );
-    return { mark, right: mark.x + rightOf(control) };
-  });
+  const heads = enclosures.flatMap(
+    ({ members }) => rows.find(({ broker }) => broker === members[0]) ?? [],
+  );
+  const tagged =
+    heads.length === 0 ? rows.slice(0, 1) : heads.slice(0, density.tagsOnTop ? 1 : Infinity);
+  const tags =
+    isr === null || height === 0
+      ? []
+      : tagged.map((row, at) => {
+          const hasControl = at === 0 && isFree;
+          const words = hasControl ? 'ISR' : isr.text;
+          const width = tagWidth(words, art);
+          const size = { width, height };
+          const control = hasControl
+            ? {
+                x: width / 2 + CONTROL.gap,
+                y: -CONTROL.side / 2 - 1,
+                width: MINIMUM_WIDTH,
+                height: CONTROL.side,
+              }
+            : { x: -width / 2, y: -height / 2, ...size };
+          const mark = tag(
+            art,
+            {
+              key: `isr ${at}`,
+              x: left + width / 2,
+              y: row.tagY,
+              target: targetOf(isr, size, { testId: 'isr', order: ORDER.isr, group: 'isr' }),
+              ...(at === 0 && hasMinimum && { control: { key: 'isr', box: control, isFree } }),
+            },
+            { text: words, tone: isr.tone, height, look: 'solid' },
+          );
+          return { mark, right: mark.x + rightOf(control) };
+        });
   const watermarks = rows.flatMap((row) => {
     const beside = tags.find(({ mark }) => mark.y === row.tagY)?.right ?? left;
     return watermarkMarks(row, grid, content, beside + 5 * art.k);
@@ -127,7 +215,12 @@ export function tagMarks(content: Content, grid: Grid, needs: ControlNeeds | nul
   return [...tags.map(({ mark }) => mark), ...watermarks];
 }
 
-function watermarkMarks(row: PlacedRow, grid: Grid, { window, rows }: Content, leastX: number): readonly Mark[] {
+function watermarkMarks(
+  row: PlacedRow,
+  grid: Grid,
+  { window, rows }: Content,
+  leastX: number,
+): readonly Mark[] {
   const { art, density } = grid;
   const { broker, watermark: own, crown: role } = row;
   if (own === null) return [];
@@ -135,17 +228,30 @@ function watermarkMarks(row: PlacedRow, grid: Grid, { window, rows }: Content, l
   const side = own.offset < window.first ? -1 : own.offset > window.first + window.slots ? 1 : 0;
   const isStale = role === 'deposed';
   if (own.flag === null || (isStale && row.barYs.size === 0 && rows.length > 1))
-    return side === 0 && own.offset < row.next ? [tick(art, { key: `tick ${broker}`, x, y: row.y }, grid.record.height + 6 * art.k)] : [];
+    return side === 0 && own.offset < row.next
+      ? [tick(art, { key: `tick ${broker}`, x, y: row.y }, grid.record.height + 6 * art.k)]
+      : [];
   const top = density.tagsOnTop || density.tag === 0 ? row.box.y : row.tagY;
-  const line = watermark(art, { key: `watermark ${broker}`, x, y: row.y }, { top: top - row.y, bottom: bottomOf(row.box) - 5 * art.k - row.y, isStale });
+  const line = watermark(
+    art,
+    { key: `watermark ${broker}`, x, y: row.y },
+    { top: top - row.y, bottom: bottomOf(row.box) - 5 * art.k - row.y, isStale },
+  );
   if (density.tag === 0) return side === 0 ? [line] : [];
   const words = ['← ', '', ''][side + 1] + own.flag.text + ['', '', ' →'][side + 1];
   const size = { width: tagWidth(words, art), height: density.tag };
-  const limits = { min: leastX + size.width / 2, max: grid.left + art.gutter.epochX - size.width / 2 };
+  const limits = {
+    min: leastX + size.width / 2,
+    max: grid.left + art.gutter.epochX - size.width / 2,
+  };
   const target = targetOf(own, size, { testId: 'high-watermark', order: ORDER.watermark });
   return [
     ...(side === 0 ? [line] : []),
-    tag(art, { key: `flag ${broker}`, x: clamp(x, limits), y: row.tagY, target }, { ...own.flag, text: words, height: size.height, look: isStale ? 'hollow' : 'solid' }),
+    tag(
+      art,
+      { key: `flag ${broker}`, x: clamp(x, limits), y: row.tagY, target },
+      { ...own.flag, text: words, height: size.height, look: isStale ? 'hollow' : 'solid' },
+    ),
   ];
 }
 
@@ -163,14 +269,33 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
   const width = Math.max(14 * k, (bar.width * slots) / total);
   const thumb = { ...bar, width, x: ((bar.width - width) * first) / Math.max(1, total - slots) };
   const description = d().window(first, Math.min(first + slots, total - 1) - 1, total - 1);
-  const target = targetOf({ selection: null, description }, grow(bar, 10), { testId: 'mini-map', order: ORDER.isr, scrolls: window });
+  const target = targetOf({ selection: null, description }, grow(bar, 10), {
+    testId: 'mini-map',
+    order: ORDER.isr,
+    scrolls: window,
+  });
   return [
     words('offset', start - 8 * k, t().offset, { anchor: 'end' }),
     ...range(first, first + slots)
       .filter((offset) => offset % every === 0)
-      .map((offset) => words(`offset ${offset}`, grid.slotX(offset), `${offset}`, { anchor: 'middle', mono: true })),
-    ...(rows.some(({ epoch }) => epoch !== null) ? [words('epoch', grid.left + art.gutter.epochX, t().epochWord, { anchor: 'middle' })] : []),
-    ...(total > slots ? [scrollBar(art, { key: 'scroll bar', x: start, y: y - small * 0.85, target }, { bar, thumb })] : []),
+      .map((offset) =>
+        words(`offset ${offset}`, grid.slotX(offset), `${offset}`, {
+          anchor: 'middle',
+          mono: true,
+        }),
+      ),
+    ...(rows.some(({ epoch }) => epoch !== null)
+      ? [words('epoch', grid.left + art.gutter.epochX, t().epochWord, { anchor: 'middle' })]
+      : []),
+    ...(total > slots
+      ? [
+          scrollBar(
+            art,
+            { key: 'scroll bar', x: start, y: y - small * 0.85, target },
+            { bar, thumb },
+          ),
+        ]
+      : []),
   ];
 }
 
@@ -180,8 +305,14 @@ export function keyMarks({ art }: Grid): readonly Mark[] {
   return (['committed', 'uncommitted'] as const).flatMap((state, at) => {
     const [x, y] = [22 + at * (widthOf(t().committed, small, 500) + 40), 18];
     return [
-      RECORDS[state](art, { key: `key ${state}`, x, y }, { value: '', epoch: 0, width: 18, height: 18 }),
-      label(art, { key: `key ${state} words`, x: x + 16, y }, [text(t()[state], ORIGIN, small, QUIET)]),
+      RECORDS[state](
+        art,
+        { key: `key ${state}`, x, y },
+        { value: '', epoch: 0, width: 18, height: 18 },
+      ),
+      label(art, { key: `key ${state} words`, x: x + 16, y }, [
+        text(t()[state], ORIGIN, small, QUIET),
+      ]),
     ];
   });
 }

@@ -26,14 +26,28 @@ export function slotsOn(art: Artboard, brokers: number, needs: ControlNeeds | nu
 export function cardMarks(
   content: Surroundings,
   art: Artboard,
-  given: { boxes: Artboard['cards']; needs: ControlNeeds | null; producerControls?: Box | undefined },
+  given: {
+    boxes: Artboard['cards'];
+    needs: ControlNeeds | null;
+    producerControls?: Box | undefined;
+  },
 ): { marks: readonly Mark[]; boxes: CardBoxes } {
   const { boxes, needs, producerControls } = given;
   const placed = (['producer', 'consumer', 'controller'] as const).flatMap((name) => {
     const own = content[name];
     if (own === null || boxes === null) return [];
     const controls = name === 'producer' ? producerControls : undefined;
-    return { name, ...placeCard(own, { name, box: boxes[name], art, needs, isSubject: content.pointsAt === name, controls }) };
+    return {
+      name,
+      ...placeCard(own, {
+        name,
+        box: boxes[name],
+        art,
+        needs,
+        isSubject: content.pointsAt === name,
+        controls,
+      }),
+    };
   });
   return {
     marks: placed.flatMap(({ marks }) => marks),
@@ -41,7 +55,11 @@ export function cardMarks(
   };
 }
 
-export function partitionPicture(content: Content, art: Artboard, needs: ControlNeeds | null = null): Picture {
+export function partitionPicture(
+  content: Content,
+  art: Artboard,
+  needs: ControlNeeds | null = null,
+): Picture {
   const grid = gridOf(content, art, needs);
   const { rows, controls, density } = grid;
   const width = art.track.x - 8 * art.k;
@@ -55,15 +73,28 @@ export function partitionPicture(content: Content, art: Artboard, needs: Control
   const hasRail = art.request.x !== null;
   // A run leaves out the columns that it never uses.
   const left = hasRail && !content.producer && !content.consumer ? grid.left - 30 : 0;
-  const right = hasRail && content.controller === null && needs?.things.includes('calls') !== true ? grid.right + density.pad + 12 * art.k : art.width;
+  const right =
+    hasRail && content.controller === null && needs?.things.includes('calls') !== true
+      ? grid.right + density.pad + 12 * art.k
+      : art.width;
   const usual = art.cards?.rule ?? null;
-  const ruleBox = usual && right < art.width && usual.x > 12 ? { ...usual, width: grid.right + density.pad - usual.x } : usual;
+  const ruleBox =
+    usual && right < art.width && usual.x > 12
+      ? { ...usual, width: grid.right + density.pad - usual.x }
+      : usual;
   if (art.cards !== null) {
-    const docked = (broker: number) => content.fetches.flatMap((each) => (each.at === 'receiver' && each.receiver === broker ? each.requester : []));
+    const docked = (broker: number) =>
+      content.fetches.flatMap((each) =>
+        each.at === 'receiver' && each.receiver === broker ? each.requester : [],
+      );
     marks.push(
       ...rows.flatMap((row) => barMarks(row, grid, docked(row.broker))),
       ...rulerMarks(content, grid),
-      ...(content.partition === null ? (content.hasKey && art.isRoomy && left === 0 ? keyMarks(grid) : []) : [backButton(content.partition, grid)]),
+      ...(content.partition === null
+        ? content.hasKey && art.isRoomy && left === 0
+          ? keyMarks(grid)
+          : []
+        : [backButton(content.partition, grid)]),
       ...cards.marks,
       ...fetches.marks,
       ...wires.marks,
@@ -71,23 +102,43 @@ export function partitionPicture(content: Content, art: Artboard, needs: Control
       ...(content.rule && ruleBox ? ruleMarks(content.rule, ruleBox, art) : []),
     );
     if (needs?.things.includes('calls') === true)
-      marks.push(label(art, { key: 'calls', ...ORIGIN, control: { key: 'calls', box: art.cards.controller, isFree: true } }, []));
+      marks.push(
+        label(
+          art,
+          {
+            key: 'calls',
+            ...ORIGIN,
+            control: { key: 'calls', box: art.cards.controller, isFree: true },
+          },
+          [],
+        ),
+      );
   }
   return {
     marks: byLayer([...marks, ...tagMarks(content, grid, needs)]),
-    view: art.cards === null ? { ...ORIGIN, width: art.width, height: art.height } : { x: left, y: 0, width: right - left, height: art.height },
+    view:
+      art.cards === null
+        ? { ...ORIGIN, width: art.width, height: art.height }
+        : { x: left, y: 0, width: right - left, height: art.height },
     enclosures: grid.enclosures,
     closeUp: closeUpOf(content, grid, marks, ruleBox),
     places: {
       small: art.small,
-      replicasOf: (name) => (name === (content.partition ?? undefined) ? rows.map(({ broker, box }) => ({ brokerId: broker, box })) : []),
-      headOf: (broker) => rows.filter((row) => row.broker === broker).map(({ box, base }) => ({ ...box, width, height: base }))[0],
+      replicasOf: (name) =>
+        name === (content.partition ?? undefined)
+          ? rows.map(({ broker, box }) => ({ brokerId: broker, box }))
+          : [],
+      headOf: (broker) =>
+        rows
+          .filter((row) => row.broker === broker)
+          .map(({ box, base }) => ({ ...box, width, height: base }))[0],
       cardOf: (name) => cards.boxes[name],
       signOf: wires.signOf,
       log: {
         ...content.window,
         edgeX: grid.edgeX,
-        slotOf: (broker, offset) => rows.filter((row) => row.broker === broker).map((row) => slotBox(grid, row, offset))[0],
+        slotOf: (broker, offset) =>
+          rows.filter((row) => row.broker === broker).map((row) => slotBox(grid, row, offset))[0],
       },
     },
   };
@@ -96,11 +147,20 @@ export function partitionPicture(content: Content, art: Artboard, needs: Control
 /** The name of the open partition, which leads back to all of them. */
 function backButton(name: string, { art, rows }: Grid): Mark {
   const { small } = art;
-  const at = art.isRoomy ? { x: 12, y: 30 } : { x: art.rows.x - 6, y: (rows[0]?.box.y ?? 0) - art.ruler };
+  const at = art.isRoomy
+    ? { x: 12, y: 30 }
+    : { x: art.rows.x - 6, y: (rows[0]?.box.y ?? 0) - art.ruler };
   const size = art.isRoomy ? art.title : small;
   const box = { x: 0, y: -0.75 * size, width: art.isRoomy ? 190 : 100, height: 1.5 * size };
-  const words = shortenText(name, { room: box.width - 1.4 * size, font: fontOf({ size, weight: 700 }) });
-  const target = targetOf({ selection: null, description: t().backToAll(name) }, box, { testId: 'all-partitions', order: ORDER.partition, opens: null });
+  const words = shortenText(name, {
+    room: box.width - 1.4 * size,
+    font: fontOf({ size, weight: 700 }),
+  });
+  const target = targetOf({ selection: null, description: t().backToAll(name) }, box, {
+    testId: 'all-partitions',
+    order: ORDER.partition,
+    opens: null,
+  });
   return label(art, { key: 'back', ...at, target }, [
     glyph('chevron', { x: 0.5 * size, y: 0 }, size, { stroke: 'accent', strokeWidth: 3.4 }, 180),
     text(words, { x: 1.2 * size, y: 0 }, size, { weight: 700, fill: 'accent' }),
@@ -108,14 +168,31 @@ function backButton(name: string, { art, rows }: Grid): Mark {
 }
 
 /** A rejection is seen with its rule, and a truncation with the rows of both logs. */
-function closeUpOf(content: Content, grid: Grid, marks: readonly Mark[], rule: Box | null): Picture['closeUp'] {
-  const rejected = [...content.requests, ...content.fetches].find(({ tone, isStuck, at }) => tone === 'bad' && !isStuck && at === 'receiver');
-  const checked = rejected ?? (content.rule?.verdict === '?' ? [...content.requests, ...content.fetches][0] : undefined);
+function closeUpOf(
+  content: Content,
+  grid: Grid,
+  marks: readonly Mark[],
+  rule: Box | null,
+): Picture['closeUp'] {
+  const rejected = [...content.requests, ...content.fetches].find(
+    ({ tone, isStuck, at }) => tone === 'bad' && !isStuck && at === 'receiver',
+  );
+  const checked =
+    rejected ??
+    (content.rule?.verdict === '?' ? [...content.requests, ...content.fetches][0] : undefined);
   const { x = 0, y = 0, target } = marks.find(({ key }) => key === checked?.key) ?? {};
-  const truncated = grid.rows.filter(({ records }) => records.some(({ selection }) => selection === null));
+  const truncated = grid.rows.filter(({ records }) =>
+    records.some(({ selection }) => selection === null),
+  );
   const leader = truncated.length > 0 ? grid.rows.filter(({ crown }) => crown === 'leader') : [];
   return {
-    comparison: target && rule && content.rule ? [rule, { ...target.box, x: x + target.box.x, y: y + target.box.y }] : [],
-    truncation: [...truncated, ...leader].map(({ box }) => ({ ...box, width: Math.min(rightOf(box), grid.edgeX(content.window.total)) - box.x })),
+    comparison:
+      target && rule && content.rule
+        ? [rule, { ...target.box, x: x + target.box.x, y: y + target.box.y }]
+        : [],
+    truncation: [...truncated, ...leader].map(({ box }) => ({
+      ...box,
+      width: Math.min(rightOf(box), grid.edgeX(content.window.total)) - box.x,
+    })),
   };
 }

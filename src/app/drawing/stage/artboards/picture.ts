@@ -35,11 +35,13 @@ export interface Places {
   cardOf(name: CardName): Box | undefined;
   signOf(ends: readonly EndPoint[]): Point | undefined;
   /** Null in the cluster view. */
-  readonly log: (Window & {
-    /** The x of the gap before an offset's slot. */
-    edgeX(offset: Offset): number;
-    slotOf(broker: BrokerId | null, offset: Offset): Box | undefined;
-  }) | null;
+  readonly log:
+    | (Window & {
+        /** The x of the gap before an offset's slot. */
+        edgeX(offset: Offset): number;
+        slotOf(broker: BrokerId | null, offset: Offset): Box | undefined;
+      })
+    | null;
 }
 
 /** The page's controls, for which the artboard keeps room. */
@@ -62,14 +64,29 @@ export interface ControlNeeds {
 export const CONTROL = { side: 32, gap: 4 };
 
 /** The wires come first, so that the keyboard is never far from a fault. */
-export const ORDER = { link: 0, partition: 1, producer: 2, isr: 3, broker: 4, watermark: 5, controller: 6, consumer: 7, message: 8 };
+export const ORDER = {
+  link: 0,
+  partition: 1,
+  producer: 2,
+  isr: 3,
+  broker: 4,
+  watermark: 5,
+  controller: 6,
+  consumer: 7,
+  message: 8,
+};
 
 export function targetOf(
   { selection, description }: Selectable,
   area: Box | Size,
   more: Pick<Target, 'testId' | 'order'> & Partial<Target>,
 ): Target {
-  return { selection, description, box: 'x' in area ? area : boxAt(ORIGIN, { width: area.width, height: area.height }), ...more };
+  return {
+    selection,
+    description,
+    box: 'x' in area ? area : boxAt(ORIGIN, { width: area.width, height: area.height }),
+    ...more,
+  };
 }
 
 export function byLayer(marks: readonly Mark[]): readonly Mark[] {

@@ -1,5 +1,12 @@
 /** Every request except a follower's fetch. Each is one mark that travels to its receiver, and returns as the response. */
-import { intersects, boxAt, square, type Box, type Point, type Size } from '../../../ui/layout/geometry';
+import {
+  intersects,
+  boxAt,
+  square,
+  type Box,
+  type Point,
+  type Size,
+} from '../../../ui/layout/geometry';
 import type { Request } from '../content/content';
 import type { Mark } from '../marks/mark';
 import { count, requestCard, token } from '../marks/network';
@@ -36,25 +43,40 @@ export function routeOf(request: Request, grid: Grid, cards: CardBoxes): Route |
   if (client !== null && row !== undefined) {
     if (cards[client] === undefined) return null;
     const wire = clientWire(client, row, grid, cards);
-    const inside = offset === null ? { ...wire[4], x: wire[4].x + 20 * art.k } : { x: grid.slotX(offset), y: row.y };
+    const inside =
+      offset === null
+        ? { ...wire[4], x: wire[4].x + 20 * art.k }
+        : { x: grid.slotX(offset), y: row.y };
     return { way: [...wire, inside], requester: 2, receiver: 3, size: small };
   }
   if (cards.controller === undefined || ![requester, receiver].includes('controller')) return null;
   const size = card === null ? small : art.request;
   const front = card === null ? { x: art.railX, y: rest.y } : rest;
   const inside = { ...front, y: cards.controller.y + cards.controller.height / 2 };
-  if (row === undefined) return { way: [{ ...front, x: art.width }, front, inside], requester: 1, receiver: 1, size };
+  if (row === undefined)
+    return { way: [{ ...front, x: art.width }, front, inside], requester: 1, receiver: 1, size };
   const y = stubY(row, art);
   // A small artboard has one place for a card, and marks the wire instead.
   const isOnWire = card === null || (x !== null && row.base >= art.request.height * 0.6);
   const beside = { x: card === null ? (x ?? right + 5) : (x ?? art.railX), y };
-  const way = [{ x: right - 30 * art.k, y }, beside, { x: x === null ? art.railX : front.x, y }, { x: x === null ? art.railX : front.x, y: rest.y }, front, inside];
+  const way = [
+    { x: right - 30 * art.k, y },
+    beside,
+    { x: x === null ? art.railX : front.x, y },
+    { x: x === null ? art.railX : front.x, y: rest.y },
+    front,
+    inside,
+  ];
   const route = { way, requester: isOnWire ? 1 : 4, receiver: 4, size };
   return requester === 'controller' ? reversed(route) : route;
 }
 
 /** Requests that would cover each other are drawn as the first of them, with a count of those that are like it. */
-export function requestMarks(requests: readonly Request[], art: Artboard, routeFor: (request: Request) => Route | null): readonly Mark[] {
+export function requestMarks(
+  requests: readonly Request[],
+  art: Artboard,
+  routeFor: (request: Request) => Route | null,
+): readonly Mark[] {
   const shown: { request: Request; box: Box; count: number }[] = [];
   const marks = requests.flatMap((request) => {
     const route = routeFor(request);
@@ -63,7 +85,11 @@ export function requestMarks(requests: readonly Request[], art: Artboard, routeF
     const { key, at, isDelivered, isResponse, record, card, tone, isStuck, sign, epoch } = request;
     const last = way.length - 1;
     const stop = isDelivered ? (at === 'receiver' ? last : 0) : route[at];
-    const poseAt = (index: number) => ({ x: way[index]?.x ?? 0, y: way[index]?.y ?? 0, stop: index });
+    const poseAt = (index: number) => ({
+      x: way[index]?.x ?? 0,
+      y: way[index]?.y ?? 0,
+      stop: index,
+    });
     const box = boxAt(poseAt(stop), size);
     const host = isDelivered ? undefined : shown.find((other) => intersects(other.box, box));
     if (host?.request.kind === request.kind) host.count += request.count;
@@ -75,14 +101,46 @@ export function requestMarks(requests: readonly Request[], art: Artboard, routeF
       scale: isDelivered && record === null ? 0.6 : 1,
       enters: { ...poseAt(isResponse ? last : 0), scale: record === null ? 0.4 : 1 },
     };
-    const target = isDelivered ? undefined : targetOf(request, size, { testId: 'message', order: ORDER.message, group: 'messages' });
+    const target = isDelivered
+      ? undefined
+      : targetOf(request, size, { testId: 'message', order: ORDER.message, group: 'messages' });
     const look = { width: size.width, height: size.height, tone, isStuck, sign };
-    if (card !== null) return [requestCard(art, { key, ...placing, target }, { ...look, ...card, epoch })];
-    const carrier = token(art, { key, ...placing, target }, { ...look, sign: record === null ? sign : 'envelope', angle: sign === 'arrow' && isResponse ? 180 : 0, isBacking: record !== null });
-    return record === null ? [carrier] : [carrier, copyMark(art, { key: `${key} copy ${record.value}`, ...placing }, record, square(size.height - 4 * art.k))];
+    if (card !== null)
+      return [requestCard(art, { key, ...placing, target }, { ...look, ...card, epoch })];
+    const carrier = token(
+      art,
+      { key, ...placing, target },
+      {
+        ...look,
+        sign: record === null ? sign : 'envelope',
+        angle: sign === 'arrow' && isResponse ? 180 : 0,
+        isBacking: record !== null,
+      },
+    );
+    return record === null
+      ? [carrier]
+      : [
+          carrier,
+          copyMark(
+            art,
+            { key: `${key} copy ${record.value}`, ...placing },
+            record,
+            square(size.height - 4 * art.k),
+          ),
+        ];
   });
   const counts = shown.flatMap(({ request, box, count: number }) =>
-    number > 1 ? count(art, { key: `${request.key} count`, x: box.x + box.width - (request.card ? 16 : 2), y: box.y - art.small * 0.4 }, number) : [],
+    number > 1
+      ? count(
+          art,
+          {
+            key: `${request.key} count`,
+            x: box.x + box.width - (request.card ? 16 : 2),
+            y: box.y - art.small * 0.4,
+          },
+          number,
+        )
+      : [],
   );
   return [...marks, ...counts];
 }

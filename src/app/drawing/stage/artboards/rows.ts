@@ -38,8 +38,13 @@ export function densityOf({ densities }: Artboard, brokers: number): Density {
   return densities[brokers <= 3 ? 0 : brokers === 4 ? 1 : 2];
 }
 
-export function controlsPlace(art: Artboard, brokers: number, needs: ControlNeeds | null): Grid['controls'] {
-  if (needs === null || art.isRoomy !== true || needs.isForFinger || needs.hasWideButtons === true) return null;
+export function controlsPlace(
+  art: Artboard,
+  brokers: number,
+  needs: ControlNeeds | null,
+): Grid['controls'] {
+  if (needs === null || art.isRoomy !== true || needs.isForFinger || needs.hasWideButtons === true)
+    return null;
   if (!needs.things.some((thing) => thing.startsWith('broker'))) return null;
   // Only the wide artboard has three lines in a row.
   if (brokers <= 3 && art.rows.height >= 440) return 'below';
@@ -55,10 +60,14 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
   const density = densityOf(art, rows.length);
   const { pad, tag, bar } = density;
   // Where the controller's card lies under the rows, a run without one has its room.
-  const spare = cards !== null && content.controller === null && art.request.x === null ? bottomOf(cards.controller) - pad : 0;
+  const spare =
+    cards !== null && content.controller === null && art.request.x === null
+      ? bottomOf(cards.controller) - pad
+      : 0;
   const room = { ...art.rows, height: Math.max(art.rows.height, spare - art.rows.y) };
   const deposed = density.hasTwoLeaders ? rows.find(({ crown }) => crown === 'deposed') : undefined;
-  const hasBars = (row: Row): boolean => bar > 0 && (row === deposed || (row.crown !== null && row.crown !== 'deposed'));
+  const hasBars = (row: Row): boolean =>
+    bar > 0 && (row === deposed || (row.crown !== null && row.crown !== 'deposed'));
   const gaps = rows.map((row, at) => {
     const above = rows[at - 1];
     if (above === undefined) return 0;
@@ -66,7 +75,9 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
     if (hasTag) return tag + 5 * k + (above.inIsr && !row.inIsr ? pad : 0);
     return row.inIsr === above.inIsr ? density.gap : 2 * pad + 4 * k;
   });
-  const extras = rows.map((row) => (hasBars(row) && rows.length > 1 ? (rows.length - 1) * bar + 6 * k : 0));
+  const extras = rows.map((row) =>
+    hasBars(row) && rows.length > 1 ? (rows.length - 1) * bar + 6 * k : 0,
+  );
   const fixed = sum(gaps) + sum(extras);
   const base = Math.min(art.tallestRow, (room.height - fixed) / rows.length);
   const controls = controlsPlace(art, rows.length, needs);
@@ -81,7 +92,9 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
     const y = box.y + base / 2;
     const firstBar = (y + height / 2 + 5 * k + top - (rows.length - 1) * bar) / 2;
     const others = hasBars(row) ? rows.filter((other) => other !== row) : [];
-    const barYs = new Map(others.map(({ broker }, place) => [broker, firstBar + (place + 0.5) * bar]));
+    const barYs = new Map(
+      others.map(({ broker }, place) => [broker, firstBar + (place + 0.5) * bar]),
+    );
     return { ...row, box, y, base, barYs, tagY: (density.tagsOnTop ? start : box.y) - tag / 2 - k };
   });
   const x = room.x + art.track.x + taken;
@@ -110,7 +123,12 @@ function enclosuresOf(rows: readonly PlacedRow[], pad: number, k: number): reado
   return runs.flatMap((run) =>
     run.slice(0, 1).map(({ box, base }) => ({
       members: run.map(({ broker }) => broker),
-      box: { x: box.x - pad, y: box.y - pad, width: box.width + 2 * pad, height: bottomOf(run.at(-1)?.box ?? box) - box.y + 2 * pad },
+      box: {
+        x: box.x - pad,
+        y: box.y - pad,
+        width: box.width + 2 * pad,
+        height: bottomOf(run.at(-1)?.box ?? box) - box.y + 2 * pad,
+      },
       radius: Math.min(17 * k, base * 0.36) + pad,
     })),
   );

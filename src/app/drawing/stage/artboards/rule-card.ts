@@ -10,7 +10,17 @@ import type { Box } from '../../../ui/layout/geometry';
 import type { RuleCard } from '../content/content';
 import { card, label } from '../marks/brokers';
 import type { Mark } from '../marks/mark';
-import { centred, chip, glyph, hexagon, inkOf, text, widthOf, type Shape, type Text } from '../marks/shapes';
+import {
+  centred,
+  chip,
+  glyph,
+  hexagon,
+  inkOf,
+  text,
+  widthOf,
+  type Shape,
+  type Text,
+} from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { ORDER, targetOf } from './picture';
 import { wrapped } from './wrap';
@@ -26,69 +36,128 @@ export function ruleMarks(rule: RuleCard, box: Box, art: Artboard): readonly Mar
   const left = { ...own, x: 10 * k, width: (verdict === null ? 1 : VALUES) * box.width - 20 * k };
   const at = (part: string) => ({ key: `rule ${part}`, x: box.x, y: box.y });
   const values = terms.map((term) => `${term.label} ${term.text}`);
-  const description = series([...(sign === null ? values : [values.join(` ${sign} `)]), ...lines.map((line) => line.text), setting, who, verdict ?? ''].filter(Boolean));
-  const target = targetOf({ selection: null, description }, own, { testId: 'rule', order: ORDER.controller });
+  const description = series(
+    [
+      ...(sign === null ? values : [values.join(` ${sign} `)]),
+      ...lines.map((line) => line.text),
+      setting,
+      who,
+      verdict ?? '',
+    ].filter(Boolean),
+  );
+  const target = targetOf({ selection: null, description }, own, {
+    testId: 'rule',
+    order: ORDER.controller,
+  });
   const height = box.height - (setting === '' ? 0 : art.small + 2 * k);
   return [
     card(art, { ...at('card'), target }, { box: own, tone }),
     label(art, at('values'), [
       ...(terms.length > 0 ? termShapes : lineShapes)(rule, { ...left, height }, art),
-      text(setting, { x: left.x + left.width / 2, y: box.height - art.small / 2 - 6 * k }, art.small, { ...QUIET, anchor: 'middle', room: left.width + 16 * k }),
+      text(
+        setting,
+        { x: left.x + left.width / 2, y: box.height - art.small / 2 - 6 * k },
+        art.small,
+        { ...QUIET, anchor: 'middle', room: left.width + 16 * k },
+      ),
     ]),
-    label(art, at('verdict'), verdict === null ? [] : verdictShapes({ who, verdict, tone }, own, art)),
+    label(
+      art,
+      at('verdict'),
+      verdict === null ? [] : verdictShapes({ who, verdict, tone }, own, art),
+    ),
   ];
 }
 
 function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Artboard): Shape[] {
   const pitch = room.width / terms.length;
   const hasChips = terms.length > 3;
-  const labels = terms.map(({ label: words }) => (hasChips ? [''] : wrapped(words, { room: pitch - 2, size: small, weight: 500 })));
-  const labelsHeight = Math.max(...labels.map(({ length }) => length)) * 1.15 * small + (hasChips ? 6 * k : 0);
+  const labels = terms.map(({ label: words }) =>
+    hasChips ? [''] : wrapped(words, { room: pitch - 2, size: small, weight: 500 }),
+  );
+  const labelsHeight =
+    Math.max(...labels.map(({ length }) => length)) * 1.15 * small + (hasChips ? 6 * k : 0);
   const large = Math.min(36 * k, room.height - labelsHeight - 12 * k);
   const y = (room.height - labelsHeight) / 2 - k;
   const valueRoom = pitch - (sign === null ? 2 : 24 * k);
-  const size = Math.max(small, Math.min(large, ...terms.map((term) => valueRoom / widthOf(term.text, 1))));
+  const size = Math.max(
+    small,
+    Math.min(large, ...terms.map((term) => valueRoom / widthOf(term.text, 1))),
+  );
   const top = y + large / 2 + 5 * k;
   return terms.flatMap((term, place) => {
     const x = room.x + (place + 0.5) * pitch;
     return [
-      ...(term.isEpoch ? hexagon(Number(term.text), { x, y }, large * 0.6) : [centred(term.text, { x, y }, size, inkOf(term.tone, 'ink'), pitch)]),
-      ...(hasChips && term.broker !== undefined ? chip(term.broker, { x, y: top + 0.7 * small }, 0.68 * small, 'ink2') : []),
-      ...(labels[place] ?? []).map((words, line) => text(words, { x, y: top + (line + 0.45) * 1.15 * small }, small, { ...QUIET, anchor: 'middle', room: pitch })),
-      ...(place > 0 && sign !== null ? [centred(sign, { x: x - pitch / 2, y: y - 2 * k }, large * 0.9, inkOf(tone))] : []),
+      ...(term.isEpoch
+        ? hexagon(Number(term.text), { x, y }, large * 0.6)
+        : [centred(term.text, { x, y }, size, inkOf(term.tone, 'ink'), pitch)]),
+      ...(hasChips && term.broker !== undefined
+        ? chip(term.broker, { x, y: top + 0.7 * small }, 0.68 * small, 'ink2')
+        : []),
+      ...(labels[place] ?? []).map((words, line) =>
+        text(words, { x, y: top + (line + 0.45) * 1.15 * small }, small, {
+          ...QUIET,
+          anchor: 'middle',
+          room: pitch,
+        }),
+      ),
+      ...(place > 0 && sign !== null
+        ? [centred(sign, { x: x - pitch / 2, y: y - 2 * k }, large * 0.9, inkOf(tone))]
+        : []),
     ];
   });
 }
 
 /** As many lines as fit, or one in several. */
 function lineShapes({ lines }: RuleCard, room: Box, { k, small, body }: Artboard): Shape[] {
-  const size = lines.length === 1 ? body + k : lines.length > 3 || room.width < 20 * body ? small : body;
+  const size =
+    lines.length === 1 ? body + k : lines.length > 3 || room.width < 20 * body ? small : body;
   const pitch = 1.36 * size;
   const most = Math.floor((room.height - 6 * k) / pitch);
   const x = room.x + 6 * k;
   const indent = lines.some(({ broker }) => broker !== undefined) ? 1.8 * size : 0;
   const width = room.width - indent;
   const rows = lines
-    .flatMap((line) => wrapped(line.text, { room: width, size, weight: 600 }).map((words, at) => ({ ...line, text: words, isFirst: at === 0 })))
+    .flatMap((line) =>
+      wrapped(line.text, { room: width, size, weight: 600 }).map((words, at) => ({
+        ...line,
+        text: words,
+        isFirst: at === 0,
+      })),
+    )
     .slice(0, most);
   return rows.flatMap(({ text: words, tone, broker, isFirst }, at) => {
     const y = room.height / 2 + (at - (rows.length - 1) / 2) * pitch;
     return [
-      ...(broker !== undefined && isFirst ? chip(broker, { x: x + 0.62 * size, y }, 0.62 * size) : []),
+      ...(broker !== undefined && isFirst
+        ? chip(broker, { x: x + 0.62 * size, y }, 0.62 * size)
+        : []),
       text(words, { x: x + indent, y }, size, { fill: inkOf(tone, 'ink'), room: width }),
     ];
   });
 }
 
-function verdictShapes({ who, verdict, tone }: { who: string; verdict: string; tone: RuleCard['tone'] }, box: Box, { k, small, title }: Artboard): Shape[] {
+function verdictShapes(
+  { who, verdict, tone }: { who: string; verdict: string; tone: RuleCard['tone'] },
+  box: Box,
+  { k, small, title }: Artboard,
+): Shape[] {
   const x = VALUES * box.width + 28 * k;
   const room = box.width - x - 8 * k;
   const mono = /^[A-Z_]+$/.test(verdict);
   const looks: (Pick<Text, 'size' | 'weight' | 'mono' | 'fill'> & { words: string })[] = [
     { ...QUIET, words: who, size: small },
-    { words: verdict, size: Math.min(title + (mono ? -k : k), Math.max(small + 1, room / 13)), weight: 700, mono, fill: inkOf(tone, 'ink') },
+    {
+      words: verdict,
+      size: Math.min(title + (mono ? -k : k), Math.max(small + 1, room / 13)),
+      weight: 700,
+      mono,
+      fill: inkOf(tone, 'ink'),
+    },
   ];
-  const lines = looks.flatMap(({ words, ...look }) => wrapped(words, { ...look, room }).map((line) => ({ line, look })));
+  const lines = looks.flatMap(({ words, ...look }) =>
+    wrapped(words, { ...look, room }).map((line) => ({ line, look })),
+  );
   let y = (box.height - lines.reduce((sum, { look }) => sum + 1.2 * look.size, 0)) / 2;
   return [
     glyph('arrow', { x: x - 20 * k, y: box.height / 2 }, 24 * k, { stroke: inkOf(tone, 'ink3') }),

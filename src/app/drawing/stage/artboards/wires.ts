@@ -15,26 +15,45 @@ export type CardBoxes = Readonly<Partial<Record<CardName, Box>>>;
 type Client = 'producer' | 'consumer';
 
 /** From a client's card to a row: a bracket along the bus. */
-export function clientWire(role: Client, row: PlacedRow, { art, left, rows }: Grid, cards: CardBoxes): readonly [Point, Point, Point, Point, Point] {
+export function clientWire(
+  role: Client,
+  row: PlacedRow,
+  { art, left, rows }: Grid,
+  cards: CardBoxes,
+): readonly [Point, Point, Point, Point, Point] {
   const { busX, k } = art;
   const box = cards[role] ?? art.cards?.[role] ?? { ...ORIGIN, ...square(0) };
-  const y = role === 'producer' ? row.y : Math.max(row.y, Math.min(bottomOf(row.box) - 14 * k, row.y + 76 * k));
-  const end = [{ x: busX, y }, { x: left, y }] as const;
+  const y =
+    role === 'producer'
+      ? row.y
+      : Math.max(row.y, Math.min(bottomOf(row.box) - 14 * k, row.y + 76 * k));
+  const end = [
+    { x: busX, y },
+    { x: left, y },
+  ] as const;
   if (box.x > busX) {
     // The cards stand side by side above the rows, and the consumer's wire passes under the producer's card.
     const [x, below] = [box.x + 12, bottomOf(box) + 3];
-    const start = role === 'producer' ? { x: box.x, y: box.y + box.height / 2 } : { x, y: below - 3 };
-    return role === 'producer' ? [start, start, { x: busX, y: start.y }, ...end] : [start, { x, y: below }, { x: busX, y: below }, ...end];
+    const start =
+      role === 'producer' ? { x: box.x, y: box.y + box.height / 2 } : { x, y: below - 3 };
+    return role === 'producer'
+      ? [start, start, { x: busX, y: start.y }, ...end]
+      : [start, { x, y: below }, { x: busX, y: below }, ...end];
   }
   // The first row's wire is straight if the card reaches that far.
-  const level = role === 'producer' ? Math.min(rows[0]?.y ?? 0, bottomOf(box) - 14 * k) : box.y + box.height / 2;
+  const level =
+    role === 'producer'
+      ? Math.min(rows[0]?.y ?? 0, bottomOf(box) - 14 * k)
+      : box.y + box.height / 2;
   const start = { x: rightOf(box), y: level };
   return [start, start, { x: busX, y: level }, ...end];
 }
 
 /** The y of a row's wire to the controller. The last one stays above a request that rests in front of the controller. */
 export function stubY({ y, box }: PlacedRow, { request, k }: Artboard): number {
-  return request.x === null ? y : Math.max(box.y + 4 * k, Math.min(y, request.rest.y - request.height / 2 - 14 * k));
+  return request.x === null
+    ? y
+    : Math.max(box.y + 4 * k, Math.min(y, request.rest.y - request.height / 2 - 14 * k));
 }
 
 export function signRadius({ art, rows }: Grid): number {
@@ -55,7 +74,12 @@ interface Laid {
   readonly angle: number;
 }
 
-function layOut({ broker, peer, isFetched }: Link, content: Content, grid: Grid, cards: CardBoxes): Laid | null {
+function layOut(
+  { broker, peer, isFetched }: Link,
+  content: Content,
+  grid: Grid,
+  cards: CardBoxes,
+): Laid | null {
   const { art, left, right } = grid;
   const row = rowOf(grid, broker);
   if (row === undefined) return null;
@@ -65,11 +89,17 @@ function layOut({ broker, peer, isFetched }: Link, content: Content, grid: Grid,
   }
   if (peer === 'client') {
     const roles = (['producer', 'consumer'] as const).filter(
-      (role) => content[role]?.wiredTo.includes(broker) === true || content.requests.some(({ client, receiver }) => client === role && receiver === broker),
+      (role) =>
+        content[role]?.wiredTo.includes(broker) === true ||
+        content.requests.some(({ client, receiver }) => client === role && receiver === broker),
     );
     const wires = roles.map((role) => clientWire(role, row, grid, cards));
     const sign = wires[0]?.[4] ?? { x: left, y: row.y };
-    return { wires: wires.length > 0 ? wires : [[{ x: art.busX, y: row.y }, sign]], sign, angle: 0 };
+    return {
+      wires: wires.length > 0 ? wires : [[{ x: art.busX, y: row.y }, sign]],
+      sign,
+      angle: 0,
+    };
   }
   const other = rowOf(grid, peer);
   if (other === undefined) return null;
@@ -77,7 +107,8 @@ function layOut({ broker, peer, isFetched }: Link, content: Content, grid: Grid,
   if (isFetched) return { wires: [], sign: { x: left + art.gutter.signX, y: row.y }, angle: 180 };
   const isBelow = other.y > row.y;
   const next = grid.rows[grid.rows.indexOf(row) + (isBelow ? 1 : -1)] ?? other;
-  const edges = (to: PlacedRow) => (isBelow ? [bottomOf(row.box), to.box.y] : [row.box.y, bottomOf(to.box)]);
+  const edges = (to: PlacedRow) =>
+    isBelow ? [bottomOf(row.box), to.box.y] : [row.box.y, bottomOf(to.box)];
   const [from = 0, to = 0] = edges(next);
   const x = right - 6 * art.k;
   const reach = (isBelow ? 12 : -12) * art.k;
@@ -85,16 +116,38 @@ function layOut({ broker, peer, isFetched }: Link, content: Content, grid: Grid,
   return { wires, sign: { x, y: (from + to) / 2 }, angle: isBelow ? 270 : 90 };
 }
 
-export function linkSign(link: Link, laid: Laid, given: { art: Artboard; radius: number; needs: ControlNeeds | null }): readonly Mark[] {
+export function linkSign(
+  link: Link,
+  laid: Laid,
+  given: { art: Artboard; radius: number; needs: ControlNeeds | null },
+): readonly Mark[] {
   const { art, radius, needs } = given;
   const { broker, peer, state, worksTowards } = link;
   const { sign, angle } = laid;
   const key = linkControlId(broker, peer);
   const isControl = needs?.hasLinks === true;
   const wire = (laid.wires[0] ?? []).map(({ x, y }) => ({ x: x - sign.x, y: y - sign.y }));
-  const selectable = { selection: { kind: 'link', from: broker, to: peer }, description: link.description } as const;
-  const at = { key, ...sign, target: targetOf(selectable, square(2 * radius), { testId: `link-${state}`, order: ORDER.link, link: { ...link, wire } }) };
-  if (worksTowards !== null) return [oneWay(art, at, { radius, angle: angle + (worksTowards === broker ? 0 : 180), isCut: state === 'cut' })];
+  const selectable = {
+    selection: { kind: 'link', from: broker, to: peer },
+    description: link.description,
+  } as const;
+  const at = {
+    key,
+    ...sign,
+    target: targetOf(selectable, square(2 * radius), {
+      testId: `link-${state}`,
+      order: ORDER.link,
+      link: { ...link, wire },
+    }),
+  };
+  if (worksTowards !== null)
+    return [
+      oneWay(art, at, {
+        radius,
+        angle: angle + (worksTowards === broker ? 0 : 180),
+        isCut: state === 'cut',
+      }),
+    ];
   if (state === 'open' && link.showsHeartbeat) return [heartbeat(art, at, radius)];
   return state !== 'open' || isControl ? [SIGNS[state](art, at, radius)] : [];
 }
@@ -103,7 +156,11 @@ export function linkSign(link: Link, laid: Laid, given: { art: Artboard; radius:
 export function wireMarks(
   content: Content,
   grid: Grid,
-  given: { cards: CardBoxes; needs: ControlNeeds | null; fetchWires: ReadonlyMap<number, readonly Point[]> },
+  given: {
+    cards: CardBoxes;
+    needs: ControlNeeds | null;
+    fetchWires: ReadonlyMap<number, readonly Point[]>;
+  },
 ): { marks: readonly Mark[]; signOf: (ends: readonly EndPoint[]) => Point | undefined } {
   const { art, rows } = grid;
   const { cards, needs, fetchWires } = given;
@@ -113,25 +170,51 @@ export function wireMarks(
   const [first] = rows;
   if (cards.controller && first) {
     const points = [stubY(first, art), cards.controller.y].map((y) => ({ x: art.railX, y }));
-    marks.push(wire(art, { key: 'rail', ...ORIGIN }, { points, state: 'open', isIdle: content.controller?.isDown === true }));
+    marks.push(
+      wire(
+        art,
+        { key: 'rail', ...ORIGIN },
+        { points, state: 'open', isIdle: content.controller?.isDown === true },
+      ),
+    );
   }
   for (const link of content.links) {
     const { broker, peer, state, isIdle, silence } = link;
     const laid = layOut(link, content, grid, cards);
     if (laid === null) continue;
     const key = linkControlId(broker, peer);
-    const isBusy = content.requests.some(({ card, requester, receiver }) => card !== null && [requester, receiver].includes(broker) && peer === 'controller');
+    const isBusy = content.requests.some(
+      ({ card, requester, receiver }) =>
+        card !== null && [requester, receiver].includes(broker) && peer === 'controller',
+    );
     for (const [at, points] of laid.wires.entries()) {
-      marks.push((typeof peer === 'number' ? innerWire : wire)(art, { key: `${key} wire ${at}`, ...ORIGIN }, { points, state, isIdle, busy: isBusy ? 'ink' : undefined }));
+      marks.push(
+        (typeof peer === 'number' ? innerWire : wire)(
+          art,
+          { key: `${key} wire ${at}`, ...ORIGIN },
+          { points, state, isIdle, busy: isBusy ? 'ink' : undefined },
+        ),
+      );
       const end = points.at(-1);
-      if (typeof peer !== 'number' && end) marks.push(port(art, { key: `${key} port ${at}`, ...end }, null));
+      if (typeof peer !== 'number' && end)
+        marks.push(port(art, { key: `${key} port ${at}`, ...end }, null));
     }
-    if (silence !== null) marks.push(session(art, { key: `${key} session`, ...laid.sign }, { radius: radius + 3 * art.k, share: silence }));
+    if (silence !== null)
+      marks.push(
+        session(
+          art,
+          { key: `${key} session`, ...laid.sign },
+          { radius: radius + 3 * art.k, share: silence },
+        ),
+      );
     // Faults of several links can have one place. The first has the sign, until a click restores it.
     const isTaken = [...signs.values()].some(({ x, y }) => x === laid.sign.x && y === laid.sign.y);
     const own = link.isFetched ? { ...laid, wires: [fetchWires.get(broker) ?? []] } : laid;
     if (!isTaken) marks.push(...linkSign(link, own, { art, radius, needs }));
     signs.set(key, laid.sign);
   }
-  return { marks, signOf: ([one = 'client', other = 'client']) => signs.get(linkControlId(one, other)) };
+  return {
+    marks,
+    signOf: ([one = 'client', other = 'client']) => signs.get(linkControlId(one, other)),
+  };
 }

@@ -2,7 +2,10 @@ import { wrapError, wrapText, wrapWords } from '../../../ui/layout/text';
 import { fontOf, type Text } from '../marks/shapes';
 
 /** Words as lines. Kafka's names for errors have no spaces, so they break after an underscore or before a capital. */
-export function wrapped(words: string, { room, ...type }: Pick<Text, 'size' | 'weight' | 'mono'> & { room: number }): readonly string[] {
+export function wrapped(
+  words: string,
+  { room, ...type }: Pick<Text, 'size' | 'weight' | 'mono'> & { room: number },
+): readonly string[] {
   const place = { room, font: fontOf(type) };
   if (words === '') return [];
   if (/^[A-Z_]+$/.test(words)) return wrapError(words, place);

@@ -28,7 +28,10 @@ export function requestOutcome(frame: FrameData, request: TrackedProduce): Words
   if (status === 'pending') {
     if (request.batch === undefined) return { text: t().sending, tone: 'plain' };
     const isWaiting = frame.view.waiters.some((each) => each.request === request.request);
-    return { text: isWaiting && isIntroduced(frame, 'isr') ? t().waitingForIsr : t().waiting, tone: 'warn' };
+    return {
+      text: isWaiting && isIntroduced(frame, 'isr') ? t().waitingForIsr : t().waiting,
+      tone: 'warn',
+    };
   }
   if (status === 'acknowledged')
     return frame.produceRequests.astray.includes(request.request)
@@ -47,7 +50,13 @@ export function recordOutcome(frame: FrameData, { state, offset }: ProducedRecor
     return isSentOnly ? { text: t().sent, tone: 'plain' } : { text: t().acknowledged, tone: 'ok' };
   if (state === 'sending' && frame.view.waiters.length > 0)
     return { text: isIntroduced(frame, 'isr') ? t().waitingForIsr : t().waiting, tone: 'warn' };
-  const tones = { failed: 'bad', retrying: 'warn', blocked: 'warn', queued: 'plain', sending: 'plain' } as const;
+  const tones = {
+    failed: 'bad',
+    retrying: 'warn',
+    blocked: 'warn',
+    queued: 'plain',
+    sending: 'plain',
+  } as const;
   return { text: t()[state], tone: tones[state] };
 }
 
@@ -73,7 +82,9 @@ function writesOf(frame: FrameData): readonly Write[] {
     .flatMap(({ records: newest, oldestPending, lastFailure }) => {
       // A failure stays until it has left the newest records and a later write is acknowledged.
       const hasRecovered = newest.some(({ state }) => state === 'acknowledged');
-      const older = [oldestPending, hasRecovered ? null : lastFailure].flatMap((each) => each ?? []);
+      const older = [oldestPending, hasRecovered ? null : lastFailure].flatMap(
+        (each) => each ?? [],
+      );
       return [...older.filter(({ id }) => !newest.some((each) => each.id === id)), ...newest];
     })
     .filter(({ state }) => state !== 'lost')
@@ -87,7 +98,9 @@ function writesOf(frame: FrameData): readonly Write[] {
         ...outcome,
         ...(route !== undefined && outcome.tone === 'ok' && { text: `✓ ${route}` }),
         values: [record.value],
-        error: record.exception ?? (record.state === 'retrying' ? (record.brokerError ?? undefined) : undefined),
+        error:
+          record.exception ??
+          (record.state === 'retrying' ? (record.brokerError ?? undefined) : undefined),
       };
     });
   return [...requests, ...records];
@@ -104,7 +117,8 @@ function lostLines({ lost, produceRequests, view, cluster }: FrameData): readonl
   const isRange =
     first === undefined
       ? lost.isRange
-      : lost.count === 0 && promises.slice(promises.indexOf(first)).slice(0, missing.length).every(isMissing);
+      : lost.count === 0 &&
+        promises.slice(promises.indexOf(first)).slice(0, missing.length).every(isMissing);
   const isSentOnly = view.clients?.includesAcksZero === true || first?.isSentAndLost === true;
   return [
     {
@@ -112,10 +126,15 @@ function lostLines({ lost, produceRequests, view, cluster }: FrameData): readonl
       text: isSentOnly ? t().sentAndLost : t().lost,
       tone: 'bad',
       order: -1,
-      ...(first !== undefined && cluster === undefined && {
-        selection: { kind: 'request', request: first.request },
-        description: t().produceRequest(first.values.slice(0, 12).map(String).join(' '), first.acks, t().lost),
-      }),
+      ...(first !== undefined &&
+        cluster === undefined && {
+          selection: { kind: 'request', request: first.request },
+          description: t().produceRequest(
+            first.values.slice(0, 12).map(String).join(' '),
+            first.acks,
+            t().lost,
+          ),
+        }),
     },
   ];
 }
@@ -174,15 +193,19 @@ function lastRead(values: readonly RecordValue[]): Line {
 
 function consumerLines({ records, exception, unusableReplica }: ConsumerClientView): Line[] {
   const read = lastRead(records.slice(-1).map(({ value }) => value));
-  if (exception !== null) return [{ chip: '✗', text: t().failed, tone: 'bad', error: exception }, read];
-  return unusableReplica === undefined ? [read] : [{ chip: '✗', text: t().noReplica, tone: 'bad' }, read];
+  if (exception !== null)
+    return [{ chip: '✗', text: t().failed, tone: 'bad', error: exception }, read];
+  return unusableReplica === undefined
+    ? [read]
+    : [{ chip: '✗', text: t().noReplica, tone: 'bad' }, read];
 }
 
 /** The response to a read that a user or a lesson has sent, in the frame in which it arrives. */
 function responseLines({ event }: FrameData): Line[] {
   if (event.type !== 'ReadRejected' && event.type !== 'ClientAnswered') return [];
-  if (event.error !== null) return [{ chip: '✗', text: t().rejected, tone: 'bad', error: event.error }];
-  if (event.type === 'ReadRejected' || event.api === 'Fetch') return [];
+  if (event.error !== null)
+    return [{ chip: '✗', text: t().rejected, tone: 'bad', error: event.error }];
+  if (event.api === 'Fetch') return [];
   return event.api === 'ListOffsets'
     ? [{ chip: `${event.offset ?? '?'}`, text: t().latestOffset, tone: 'plain' }]
     : [{ chip: `${event.endOffset ?? '?'}`, text: t().endOfEpoch, tone: 'plain' }];
@@ -192,14 +215,20 @@ function responseLines({ event }: FrameData): Line[] {
 function readableLine({ view, readableEnd, isAsked }: FrameData): Line {
   const reader = view.partition.leader === null ? undefined : brokerOf(view, view.reader);
   const count = reader?.state === 'running' ? readableEnd - (reader.logStartOffset ?? 0) : 0;
-  return { chip: isAsked === true ? '?' : `${Math.max(0, count)}`, text: t().readable, tone: 'plain' };
+  return {
+    chip: isAsked === true ? '?' : `${Math.max(0, count)}`,
+    text: t().readable,
+    tone: 'plain',
+  };
 }
 
 export function consumerCard(frame: FrameData): ListCard {
   const { view, lastRead: read } = frame;
   const consumers = view.clients?.consumers ?? [];
   const own =
-    consumers.length > 0 ? consumers.flatMap(consumerLines) : [read === null ? readableLine(frame) : lastRead(read)];
+    consumers.length > 0
+      ? consumers.flatMap(consumerLines)
+      : [read === null ? readableLine(frame) : lastRead(read)];
   const rack = consumers.length === 1 ? consumers[0]?.settings['client.rack'] : undefined;
   const used = consumers.map(({ readReplica, leader }) => readReplica ?? leader);
   return {

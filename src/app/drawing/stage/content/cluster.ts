@@ -13,7 +13,12 @@ import { pointedAt, type Attention } from './attention';
 import type { CardLine, Head, ListCard, RecordLook, Surroundings, Tone, Words } from './content';
 import { absenceOf } from './controller';
 import { describeControllerState } from './describe';
-import { describeClusterBroker, describePartition, describeReplica, roleText } from './describe-cluster';
+import {
+  describeClusterBroker,
+  describePartition,
+  describeReplica,
+  roleText,
+} from './describe-cluster';
 import { flightsOf } from './flights';
 import { faultyLinksOf } from './links';
 import { clientCards, pointedCard } from './partition';
@@ -99,9 +104,15 @@ export function clusterContentOf(keyframe: Keyframe, attention: Attention = {}):
   };
 }
 
-function tilesOf({ view, staging, hidesLoss }: FrameData, partition: PartitionSummary, index: number): readonly Tile[] {
+function tilesOf(
+  { view, staging, hidesLoss }: FrameData,
+  partition: PartitionSummary,
+  index: number,
+): readonly Tile[] {
   const lost = (view.clients?.producers ?? []).flatMap(({ records }) =>
-    records.flatMap((each) => (each.partition === index && each.state === 'lost' ? [each.value] : [])),
+    records.flatMap((each) =>
+      each.partition === index && each.state === 'lost' ? [each.value] : [],
+    ),
   );
   if (hidesLoss !== true) lost.push(...partition.produceRequests.lostValues);
   const namesPreferred = staging.lessonHighlights.includes('replicaList');
@@ -117,7 +128,12 @@ function tilesOf({ view, staging, hidesLoss }: FrameData, partition: PartitionSu
         offset,
         value: value ?? 'null',
         epoch: staging.coloursEpochs ? leaderEpoch : 0,
-        state: role !== 'leader' && lost.includes(value) ? 'lost' : offset < highWatermark ? 'committed' : 'uncommitted',
+        state:
+          role !== 'leader' && lost.includes(value)
+            ? 'lost'
+            : offset < highWatermark
+              ? 'committed'
+              : 'uncommitted',
       })),
       description: describeReplica(replica, place === 0),
     };
@@ -126,13 +142,18 @@ function tilesOf({ view, staging, hidesLoss }: FrameData, partition: PartitionSu
 
 /** The controller counts the partitions by what it has registered, which can be a whole session timeout out of date. */
 function controllerCard({ view }: FrameData, partitions: readonly PartitionSummary[]): ListCard {
-  const count = (test: (partition: PartitionSummary) => boolean): string => `${partitions.filter(test).length}`;
+  const count = (test: (partition: PartitionSummary) => boolean): string =>
+    `${partitions.filter(test).length}`;
   const absence = absenceOf(view);
   const all: Omit<CardLine, 'order'>[] = [
     ...(absence === null ? [] : [{ ...absence, chip: '✗' }]),
     { chip: count(({ health }) => health === 'offline'), text: t().offline, tone: 'bad' },
     { chip: count(({ health }) => health === 'belowMinIsr'), text: t().belowMinIsr, tone: 'bad' },
-    { chip: count(({ isUnderReplicated }) => isUnderReplicated), text: t().underReplicated, tone: 'warn' },
+    {
+      chip: count(({ isUnderReplicated }) => isUnderReplicated),
+      text: t().underReplicated,
+      tone: 'warn',
+    },
     { chip: count(({ health }) => health === 'healthy'), text: t().healthy, tone: 'ok' },
   ];
   const lines = all.filter(({ chip }) => chip !== '0').map((line, order) => ({ ...line, order }));

@@ -30,7 +30,9 @@ export function absenceOf(view: FrameView): Words | null {
   const { state = 'running' } = view.controller ?? {};
   if (lacksQuorum(view)) return { text: t().noQuorum, tone: 'bad' };
   if (state === 'running') return null;
-  return state === 'paused' ? { text: t().quorumPaused, tone: 'warn' } : { text: t().quorumCrashed, tone: 'bad' };
+  return state === 'paused'
+    ? { text: t().quorumPaused, tone: 'warn' }
+    : { text: t().quorumCrashed, tone: 'bad' };
 }
 
 function extraOf(frame: FrameData): FieldCard['extra'] {
@@ -47,5 +49,9 @@ function extraOf(frame: FrameData): FieldCard['extra'] {
     return { text: stage().fenced, tone: 'warn', brokers: fenced };
   if (quorum === undefined) return null;
   const { connected, voters } = quorum;
-  return { text: t().voters(connected, voters.length), tone: connected < voters.length ? 'warn' : 'plain', brokers: [] };
+  return {
+    text: t().voters(connected, voters.length),
+    tone: connected < voters.length ? 'warn' : 'plain',
+    brokers: [],
+  };
 }

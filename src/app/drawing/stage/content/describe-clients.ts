@@ -11,7 +11,8 @@ const RECORDS_TOLD = 5;
 
 function describeRecord({ value, state, exception, brokerError }: ProducedRecordView): string {
   // The application never sees a broker's error that the producer retries, or reports as a timeout.
-  const isHidden = brokerError !== null && (state === 'retrying' || exception === 'TimeoutException');
+  const isHidden =
+    brokerError !== null && (state === 'retrying' || exception === 'TimeoutException');
   return paragraph([
     t().record(value ?? 'null', cards()[state]),
     ...(exception === null ? [] : [t().gets(exception)]),
@@ -22,10 +23,15 @@ function describeRecord({ value, state, exception, brokerError }: ProducedRecord
 export function describeProducers({ view, produceRequests }: FrameData): string {
   const { producers = [] } = view.clients ?? {};
   const { total, counts } = produceRequests;
-  if (producers.length === 0) return cards().producerSummary(total, counts.acknowledged, counts.lost);
+  if (producers.length === 0)
+    return cards().producerSummary(total, counts.acknowledged, counts.lost);
   return paragraph(
     producers.flatMap(({ name, intervalMs, pending, records }) => [
-      t().producerSummary(name, intervalMs === 0 ? t().onCommand : t().rate(seconds(intervalMs)), pending),
+      t().producerSummary(
+        name,
+        intervalMs === 0 ? t().onCommand : t().rate(seconds(intervalMs)),
+        pending,
+      ),
       ...records.slice(-RECORDS_TOLD).map(describeRecord),
     ]),
   );

@@ -78,7 +78,9 @@ export function describeControllerState(view: FrameView): string {
     lacksQuorum(view)
       ? t().noQuorum
       : t().controller(processStates()[view.controller?.state ?? 'running']),
-    ...(quorum ? [cards().votersTooltip(quorum.connected, quorum.voters.length, quorum.majority)] : []),
+    ...(quorum
+      ? [cards().votersTooltip(quorum.connected, quorum.voters.length, quorum.majority)]
+      : []),
   ]);
 }
 

@@ -14,13 +14,18 @@ type Fact = RuleCard['lines'][number];
 const FACTS: Partial<Record<Highlight, (broker: Broker, view: FrameView) => Fact | null>> = {
   disk({ log, flushedOffset = 0 }) {
     const count = log.endOffset - flushedOffset;
-    return count > 0 ? { text: t().inMemory(count), tone: 'warn' } : { text: t().allOnDisk, tone: 'plain' };
+    return count > 0
+      ? { text: t().inMemory(count), tone: 'warn' }
+      : { text: t().allOnDisk, tone: 'plain' };
   },
   metadata({ internals }, { partition }) {
     const known = internals?.applied?.partition ?? null;
     if (known === null) return null;
     const isCurrent = known.partitionEpoch === partition.partitionEpoch;
-    return { text: t().knows(known.leader ?? t().none, braces(known.isr)), tone: isCurrent ? 'plain' : 'warn' };
+    return {
+      text: t().knows(known.leader ?? t().none, braces(known.isr)),
+      tone: isCurrent ? 'plain' : 'warn',
+    };
   },
   sequenceNumbers({ brokerId, log }, { partition }) {
     const stamp = log.records.findLast(({ producer }) => producer !== undefined)?.producer;
@@ -31,7 +36,10 @@ const FACTS: Partial<Record<Highlight, (broker: Broker, view: FrameView) => Fact
   logEndOffset: ({ log }) => ({ text: t().logEnd(log.endOffset), tone: 'plain' }),
 };
 
-export function factsOf({ view, subject }: FrameData, [highlight]: readonly Highlight[]): readonly Fact[] {
+export function factsOf(
+  { view, subject }: FrameData,
+  [highlight]: readonly Highlight[],
+): readonly Fact[] {
   if (view.throttle?.catchingUp.length || highlight === 'throttle') return throttleFacts(view);
   const factOf = highlight && FACTS[highlight];
   return view.brokers.flatMap((broker) => {

@@ -1,6 +1,14 @@
 /** The fetches and the other requests that travel or wait. A request and its response are one thing. */
 import { sort } from 'd3';
-import { endsOf, errorIn, isFetch, isResponse, NO_MESSAGE, requestKindOf, type Flight } from '#core/flight';
+import {
+  endsOf,
+  errorIn,
+  isFetch,
+  isResponse,
+  NO_MESSAGE,
+  requestKindOf,
+  type Flight,
+} from '#core/flight';
 import type { Selection } from '#core/model';
 import { highlightOfMessage } from '#core/subject';
 import { brokerOf, type FrameView, type MessageView } from '#core/view';
@@ -30,7 +38,9 @@ export function flightsOf(
     frame.cluster === undefined && isFetch(message) && endsOf(message).requester !== 'client';
   return {
     fetches: shown.filter(isFollowers).map((flight) => fetchOf(flight, frame)),
-    requests: shown.filter((flight) => !isFollowers(flight)).map((flight) => requestOf(flight, frame)),
+    requests: shown
+      .filter((flight) => !isFollowers(flight))
+      .map((flight) => requestOf(flight, frame)),
   };
 }
 
@@ -41,17 +51,25 @@ function isShown({ message, state }: Flight, frame: FrameData): boolean {
     // Once its follower is down, a fetch is drawn only while it is a request that is still in flight.
     return !(requester && isDown(requester) && (state === 'waiting' || isResponse(message)));
   const highlight = highlightOfMessage(message);
-  const isAside = highlight === 'heartbeats' || (highlight === 'metadata' && !isAbout(frame, 'metadata', 'controller'));
+  const isAside =
+    highlight === 'heartbeats' ||
+    (highlight === 'metadata' && !isAbout(frame, 'metadata', 'controller'));
   if (state === 'held' && isAside && staging.use === 'lesson') return false;
   const isOfController = message.from === 'controller' || message.to === 'controller';
   // The outcome of a Try it leaves out the controller's messages, unless it is about them.
-  return !(isOfController && staging.isTryIt === true && frame.subject.isNamed && !isAbout(frame, highlight));
+  return !(
+    isOfController &&
+    staging.isTryIt === true &&
+    frame.subject.isNamed &&
+    !isAbout(frame, highlight)
+  );
 }
 
 /** Whether a message rests at the end that it is sent to. In a keyframe, it is always at one of its two ends. */
 function hasArrived({ message, state, progress }: Flight, view: FrameView): boolean {
   if (state === 'moving') return progress === 1 && !isOnSlowLink(message, view);
-  if (state === 'held') return !hasFault(view, [message.from, message.to]) && stateOf(view, message.to) === 'paused';
+  if (state === 'held')
+    return !hasFault(view, [message.from, message.to]) && stateOf(view, message.to) === 'paused';
   return state === 'delivered' || state === 'failed';
 }
 
@@ -59,7 +77,9 @@ function toneOf({ message, state, check }: Flight): Tone {
   if (state === 'checking' || state === 'waiting') return 'plain';
   if (state === 'lost' || (check === null ? errorIn(message) : check.error) !== null) return 'bad';
   if (state === 'held') return 'warn';
-  return (check !== null && !isFetch(message)) || message.summary.says === 'appended' ? 'ok' : 'plain';
+  return (check !== null && !isFetch(message)) || message.summary.says === 'appended'
+    ? 'ok'
+    : 'plain';
 }
 
 /** A fetch that has no message selects its broker, its parked fetch or the consumer. */
@@ -71,7 +91,10 @@ function selectionOf({ message: { id, from, to }, state }: Flight): Selection | 
     : { kind: 'client', role: 'consumer' };
 }
 
-function carriedBy({ records, summary, kind, handling }: MessageView, frame: FrameData): Request['record'] {
+function carriedBy(
+  { records, summary, kind, handling }: MessageView,
+  frame: FrameData,
+): Request['record'] {
   const [first] = records;
   if (first === undefined || kind === 'ProduceReply') return null;
   const count = 'count' in summary ? summary.count : (handling?.recordCount ?? records.length);
@@ -92,7 +115,9 @@ function fetchOffsetOf({ message }: Flight, view: FrameView): number {
   const { summary, records, handling } = message;
   const asked = handling?.request ?? summary;
   if (asked.says === 'fetchFrom' || asked.says === 'readFrom') return asked.offset;
-  return records[0]?.offset ?? brokerOf(view, Number(endsOf(message).requester))?.log.endOffset ?? 0;
+  return (
+    records[0]?.offset ?? brokerOf(view, Number(endsOf(message).requester))?.log.endOffset ?? 0
+  );
 }
 
 function travellerOf(flight: Flight, frame: FrameData) {
@@ -138,14 +163,18 @@ function requestOf(flight: Flight, frame: FrameData): Request {
   const traveller = travellerOf(flight, frame);
   const { requester, receiver, tone } = traveller;
   const isProducers =
-    !message.kind.startsWith('Client') || view.clients?.producers.some(({ name }) => name === message.client);
+    !message.kind.startsWith('Client') ||
+    view.clients?.producers.some(({ name }) => name === message.client);
   const isOfClient = requester === 'client' && receiver !== 'controller';
   const highlight = highlightOfMessage(message);
-  const isAside = (highlight === 'heartbeats' || highlight === 'metadata') && !isAbout(frame, highlight);
-  const hasCard = [requester, receiver].includes('controller') && !isAside && isIntroduced(frame, highlight);
+  const isAside =
+    (highlight === 'heartbeats' || highlight === 'metadata') && !isAbout(frame, highlight);
+  const hasCard =
+    [requester, receiver].includes('controller') && !isAside && isIntroduced(frame, highlight);
   const logEnd = brokerOf(view, Number(receiver))?.log.endOffset ?? null;
   const { summary } = message;
-  const stored = summary.says === 'appended' ? summary.offset : message.kind === 'Produce' ? logEnd : null;
+  const stored =
+    summary.says === 'appended' ? summary.offset : message.kind === 'Produce' ? logEnd : null;
   const isRejected = tone === 'bad' && flight.state !== 'lost';
   return {
     ...traveller,
@@ -155,6 +184,8 @@ function requestOf(flight: Flight, frame: FrameData): Request {
     card: hasCard ? cardOf(message, view) : null,
     sign: isRejected ? 'cross' : tone === 'ok' ? 'check' : isFetch(message) ? 'arrow' : 'envelope',
     offset: isFetch(message) ? fetchOffsetOf(flight, view) : stored,
-    partition: (message.parts?.find(({ records }) => records.length > 0) ?? message.parts?.[0])?.partition ?? 0,
+    partition:
+      (message.parts?.find(({ records }) => records.length > 0) ?? message.parts?.[0])?.partition ??
+      0,
   };
 }

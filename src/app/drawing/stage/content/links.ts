@@ -26,20 +26,29 @@ export function linksOf(
   const faults = sort(faultsOf(view), ({ state }) => state !== 'cut');
   const fetched = view.brokers.flatMap((broker): Ends[] => {
     const { brokerId, believes } = broker;
-    const own = travellers.find(({ requester, receiver }) => requester === brokerId && typeof receiver === 'number');
-    const source = own?.receiver ?? (view.capabilities.network ? believes?.leader : view.partition.leader);
+    const own = travellers.find(
+      ({ requester, receiver }) => requester === brokerId && typeof receiver === 'number',
+    );
+    const source =
+      own?.receiver ?? (view.capabilities.network ? believes?.leader : view.partition.leader);
     const follows = view.partition.replicas.includes(brokerId) && !isUnusable(broker);
-    return typeof source === 'number' && source !== brokerId && (follows || own) ? [[brokerId, source]] : [];
+    return typeof source === 'number' && source !== brokerId && (follows || own)
+      ? [[brokerId, source]]
+      : [];
   });
   const clients = [
     ...(producer?.wiredTo ?? []),
     ...(consumer?.wiredTo ?? []),
-    ...travellers.flatMap(({ requester, receiver }) => (requester === 'client' && typeof receiver === 'number' ? receiver : [])),
+    ...travellers.flatMap(({ requester, receiver }) =>
+      requester === 'client' && typeof receiver === 'number' ? receiver : [],
+    ),
   ];
   const used = [
     ...fetched,
     ...clients.map((broker): Ends => [broker, 'client']),
-    ...(controller === null ? [] : view.brokers.map(({ brokerId }): Ends => [brokerId, 'controller'])),
+    ...(controller === null
+      ? []
+      : view.brokers.map(({ brokerId }): Ends => [brokerId, 'controller'])),
   ];
   const isShownBy = (ends: Ends, { owner, state }: Fault): boolean =>
     ends[0] === owner && faults.some((fault) => isBetween(fault, ends) && fault.state === state);
@@ -47,7 +56,9 @@ export function linksOf(
     const { owner, peer } = fault;
     if (typeof owner !== 'number' || (peer === 'controller' && controller === null)) return [];
     // A follower that is cut off has one sign for all other brokers, on the wire of its fetch.
-    return typeof peer === 'number' && fetched.some((ends) => isShownBy(ends, fault)) ? [] : [[owner, peer]];
+    return typeof peer === 'number' && fetched.some((ends) => isShownBy(ends, fault))
+      ? []
+      : [[owner, peer]];
   });
   const all = new Map([...others, ...used].map((ends) => [linkControlId(...ends), ends]));
   return [...all.values()].map((ends) => ({
@@ -70,36 +81,60 @@ export function faultyLinksOf(frame: FrameData): readonly Link[] {
   });
 }
 
-function linkBetween(frame: FrameData, ends: Ends, faults: readonly Fault[]): Omit<Link, 'isFetched'> {
+function linkBetween(
+  frame: FrameData,
+  ends: Ends,
+  faults: readonly Fault[],
+): Omit<Link, 'isFetched'> {
   const { view } = frame;
   const [broker, peer] = ends;
   const own = faults.filter((fault) => isBetween(fault, ends));
   const [fault, opposite] = own;
   const isOfSession = peer === 'controller' && isIntroduced(frame, 'heartbeats');
-  const silence = isOfSession ? silencesOf(view).find(({ brokerId }) => brokerId === broker) : undefined;
+  const silence = isOfSession
+    ? silencesOf(view).find(({ brokerId }) => brokerId === broker)
+    : undefined;
   const isIdle = ends.some((end) => stateOf(view, end) !== 'running');
   const [one, other] = [nodeNamed(broker), nodeNamed(peer)];
   const toBrokers = faults.filter((each) => each.owner === broker && typeof each.peer === 'number');
-  const shared = typeof peer === 'number' && fault !== undefined && toBrokers.length > 1 ? toBrokers : null;
+  const shared =
+    typeof peer === 'number' && fault !== undefined && toBrokers.length > 1 ? toBrokers : null;
   return {
     broker,
     peer,
     state: fault?.state ?? 'open',
-    worksTowards: fault?.oneWay === true && opposite === undefined && fault.state !== 'slow' ? fault.from : null,
+    worksTowards:
+      fault?.oneWay === true && opposite === undefined && fault.state !== 'slow'
+        ? fault.from
+        : null,
     isIdle,
     silence: silence === undefined ? null : silence.elapsedMs / silence.limitMs,
-    showsHeartbeat: isOfSession && !isIdle && silence === undefined && isAbout(frame, 'heartbeats') && frame.subject.isNamed,
+    showsHeartbeat:
+      isOfSession &&
+      !isIdle &&
+      silence === undefined &&
+      isAbout(frame, 'heartbeats') &&
+      frame.subject.isNamed,
     isolated: shared === null ? undefined : isolatedAt(view, broker, faults),
     description: paragraph([
-      ...(fault === undefined ? [t().link(one, other, t().connected)] : (shared ?? own).map(describeFault)),
-      ...(silence ? [cards().noHeartbeat(one, seconds(silence.elapsedMs), seconds(silence.limitMs))] : []),
+      ...(fault === undefined
+        ? [t().link(one, other, t().connected)]
+        : (shared ?? own).map(describeFault)),
+      ...(silence
+        ? [cards().noHeartbeat(one, seconds(silence.elapsedMs), seconds(silence.limitMs))]
+        : []),
     ]),
   };
 }
 
 /** The broker, if one command can restore all its links, and it is the end that all of those faults cut off. */
-function isolatedAt({ links }: FrameView, broker: BrokerId, faults: readonly Fault[]): NodeId | undefined {
-  const touches = ({ from, to }: Pick<Fault, 'from' | 'to'>): boolean => from === broker || to === broker;
+function isolatedAt(
+  { links }: FrameView,
+  broker: BrokerId,
+  faults: readonly Fault[],
+): NodeId | undefined {
+  const touches = ({ from, to }: Pick<Fault, 'from' | 'to'>): boolean =>
+    from === broker || to === broker;
   const isOwn = faults.filter(touches).every(({ owner }) => owner === broker);
   return isOwn && links.filter(touches).every(({ byZone }) => byZone !== true) ? broker : undefined;
 }

@@ -22,7 +22,11 @@ export function windowOf(frame: FrameData, usual: number): Window {
   // The essay shows its logs from offset 0, because a record that has scrolled out of view would look lost.
   const whole = held?.from === 0 ? Math.min(STAGE_COLUMNS, (staging.longestLog ?? 0) + 1) : 0;
   const slots = Math.max(whole, hasLongValue ? 4 : usual);
-  return { first: Math.max(windowFrom, Math.min(held?.from ?? total, total - slots)), slots, total };
+  return {
+    first: Math.max(windowFrom, Math.min(held?.from ?? total, total - slots)),
+    slots,
+    total,
+  };
 }
 
 export function nextOffsetOf(frame: FrameData, broker: Broker): number {
@@ -31,9 +35,10 @@ export function nextOffsetOf(frame: FrameData, broker: Broker): number {
 
 /** The records that a broker truncates in this frame, or truncated earlier while the truncation is still the subject. */
 function truncatedIn(frame: FrameData, { brokerId, log }: Broker): readonly LogRecord[] {
-  const found = [...(isAbout(frame, 'truncation') ? frame.subject.events : []), frame.event].findLast(
-    (each) => each.type === 'LogTruncated' && each.broker === brokerId,
-  );
+  const found = [
+    ...(isAbout(frame, 'truncation') ? frame.subject.events : []),
+    frame.event,
+  ].findLast((each) => each.type === 'LogTruncated' && each.broker === brokerId);
   // Once a slot has a new record, those after it no longer show where the log ended.
   return found?.type === 'LogTruncated' && found.to === log.endOffset ? found.removed : [];
 }
@@ -51,7 +56,11 @@ function isLost({ lost, produceRequests }: FrameData, record: LogRecord): boolea
   );
 }
 
-export function recordsOf(frame: FrameData, broker: Broker, window: Window): readonly StoredRecord[] {
+export function recordsOf(
+  frame: FrameData,
+  broker: Broker,
+  window: Window,
+): readonly StoredRecord[] {
   const { staging, subject, view } = frame;
   const { brokerId, log, highWatermark, logStartOffset = 0, flushedOffset = 0 } = broker;
   const all: readonly WindowRecord[] = [...log.records, ...truncatedIn(frame, broker)];

@@ -42,7 +42,6 @@ function flightWords({ message, state, check }: Flight, view: FrameView, offset:
   return t().message(messageNamed(kind), nodeNamed(from), nodeNamed(to), series(content));
 }
 
-
 /** Kafka's names for these requests are too long for a card. */
 const TITLES = {
   BrokerRegistration: 'registration',
@@ -60,7 +59,11 @@ export function cardOf(message: MessageView, view: FrameView): NonNullable<Reque
   if (summary.says === 'proposedIsr' || summary.says === 'registeredIsr')
     return { title, detail: 'ISR', brokers: summary.isr };
   if (summary.says === 'metadata') return { title, ...newsIn(summary.end, message, view) };
-  return { title, detail: endsOf(message).requester === 'client' ? t().byOperator : '', brokers: [] };
+  return {
+    title,
+    detail: endsOf(message).requester === 'client' ? t().byOperator : '',
+    brokers: [],
+  };
 }
 
 /** What a metadata update changes in the partition. It has the metadata log's records before offset `end`. */
@@ -68,10 +71,13 @@ function newsIn(end: number, { sentMs }: MessageView, { controller }: FrameView)
   const known = controller?.records.filter(({ offset }) => offset < end) ?? [];
   const last = known.at(-1);
   const [newest, former] = known
-    .flatMap(({ change, writtenMs }) => (change.kind === 'partition' ? { writtenMs, ...change.registration } : []))
+    .flatMap(({ change, writtenMs }) =>
+      change.kind === 'partition' ? { writtenMs, ...change.registration } : [],
+    )
     .reverse();
   // The view of one partition lacks the other partitions' records, and the update may be one of those.
-  if (last === undefined || (last.offset < end - 1 && last.writtenMs < sentMs)) return { detail: '', brokers: [] };
+  if (last === undefined || (last.offset < end - 1 && last.writtenMs < sentMs))
+    return { detail: '', brokers: [] };
   if (newest?.writtenMs === last.writtenMs)
     return newest.leader === (former ?? newest).leader
       ? { detail: 'ISR', brokers: newest.isr }

@@ -20,7 +20,14 @@ import {
 import { headOf } from './status';
 
 /** A step about one of these points at the rows of its brokers. */
-const OF_ROWS: readonly Highlight[] = ['lag', 'truncation', 'isr', 'leaderEpoch', 'disk', 'logDirs'];
+const OF_ROWS: readonly Highlight[] = [
+  'lag',
+  'truncation',
+  'isr',
+  'leaderEpoch',
+  'disk',
+  'logDirs',
+];
 
 export function rowsOf(
   frame: FrameData,
@@ -69,7 +76,9 @@ function outlineOf(
   const isSubject =
     highlight !== undefined && OF_ROWS.includes(highlight) && subject.brokers.includes(broker);
   // Of several brokers, only those with news stand out.
-  return isSubject && (subject.brokers.length === 1 || status.tone !== 'plain') ? status.tone : null;
+  return isSubject && (subject.brokers.length === 1 || status.tone !== 'plain')
+    ? status.tone
+    : null;
 }
 
 function watermarkOf({ brokerId, highWatermark, log }: Broker, role: string): Watermark {

@@ -15,7 +15,14 @@ import { isIntroduced, pointedAt, type Attention } from './attention';
 import type { RuleCard, Term, Tone, Words } from './content';
 import { factsOf } from './facts';
 
-const SIGNS: Readonly<Record<Operator, string>> = { '<': '<', '<=': '≤', '=': '=', '!=': '≠', '>=': '≥', '>': '>' };
+const SIGNS: Readonly<Record<Operator, string>> = {
+  '<': '<',
+  '<=': '≤',
+  '=': '=',
+  '!=': '≠',
+  '>=': '≥',
+  '>': '>',
+};
 
 /** Each verdict's colour, and what a lesson must have introduced before the card can state it. */
 const VERDICTS: Readonly<Record<Verdict['kind'], readonly [Tone, Highlight?]>> = {
@@ -57,12 +64,15 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
   const decision = (checked && decisionOn(checked)) ?? frame.rule;
   const isNews = checked !== undefined || frame.rule.frame !== null;
   const facts =
-    attention.wording?.facts(frame) ?? (isNews ? [] : factsOf(frame, pointedAt(keyframe, attention)));
+    attention.wording?.facts(frame) ??
+    (isNews ? [] : factsOf(frame, pointedAt(keyframe, attention)));
   if (facts.length > 0) return factCard(facts);
   const { kind } = decision.verdict;
   if (!canState(frame, decision) || (kind === 'lost' && frame.hidesLoss === true)) return null;
-  const known = frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);
-  const isOpen = frame.isAsked === true || checked?.state === 'checking' || known < decision.checks.length;
+  const known =
+    frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);
+  const isOpen =
+    frame.isAsked === true || checked?.state === 'checking' || known < decision.checks.length;
   return {
     ...valuesOf(decision, { known, isOpen }),
     setting: isIntroduced(frame, 'logEndOffset') ? (decision.settings.at(-1) ?? '') : '',
@@ -79,12 +89,18 @@ export function factCard(lines: RuleCard['lines']): RuleCard {
 
 /** A high watermark that stays is no news while the leader has nothing above it. */
 function isIdle({ positions, verdict }: Decision): boolean {
-  return verdict.kind === 'stays' && positions.length > 0 && positions.every(({ value }) => (value ?? 0) <= verdict.offset);
+  return (
+    verdict.kind === 'stays' &&
+    positions.length > 0 &&
+    positions.every(({ value }) => (value ?? 0) <= verdict.offset)
+  );
 }
 
 function canState(frame: FrameData, { verdict, checks }: Decision): boolean {
   const needs = [VERDICTS[verdict.kind][1], ...checks.map(needOf)];
-  const comparesEpochs = checks.some((check) => 'left' in check && check.left.unit === 'leaderEpoch');
+  const comparesEpochs = checks.some(
+    (check) => 'left' in check && check.left.unit === 'leaderEpoch',
+  );
   return (
     needs.every((highlight) => highlight === undefined || isIntroduced(frame, highlight)) &&
     (!comparesEpochs || frame.staging.coloursEpochs)
@@ -97,16 +113,25 @@ function needOf(check: Check): Highlight | undefined {
 
 /** A rejection is shown until its response has left. An accepted request is routine, unless it asks the controller. */
 function isBeingChecked({ check, state, progress, message }: Flight, frame: FrameData): boolean {
-  if (check === null || !(state.startsWith('check') || (state === 'moving' && progress < 1))) return false;
+  if (check === null || !(state.startsWith('check') || (state === 'moving' && progress < 1)))
+    return false;
   if (check.error !== null) return frame.isAsked !== true;
-  return state.startsWith('check') && frame.staging.coloursEpochs && endsOf(message).receiver === 'controller';
+  return (
+    state.startsWith('check') &&
+    frame.staging.coloursEpochs &&
+    endsOf(message).receiver === 'controller'
+  );
 }
 
 function decisionOn({ check, message }: Flight): Decision | null {
   const { receiver } = endsOf(message);
   if (!check?.comparison || receiver === 'client') return null;
   const { comparison, error } = check;
-  return decided(receiver, [checkOf(comparison)], error === null ? { kind: 'accepts' } : { kind: 'rejects', error });
+  return decided(
+    receiver,
+    [checkOf(comparison)],
+    error === null ? { kind: 'accepts' } : { kind: 'rejects', error },
+  );
 }
 
 /** `known` is how many of MiniKafka's conditions have been evaluated. */
@@ -114,7 +139,8 @@ function valuesOf(
   { positions, checks: all, decider, verdict }: Decision,
   { known, isOpen }: { known: number; isOpen: boolean },
 ): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
-  const areConditions = decider === 'cluster' && all.length === ISR_CONDITIONS.length && verdict.kind !== 'lost';
+  const areConditions =
+    decider === 'cluster' && all.length === ISR_CONDITIONS.length && verdict.kind !== 'lost';
   // A follower joins the ISR by its first comparison. The second says the same of the leader epoch's start.
   const checks = verdict.kind === 'proposesAddition' ? all.slice(0, 1) : all;
   const [only, second] = checks;
@@ -147,12 +173,17 @@ function termsOf(relation: Relation): readonly Term[] {
   }));
 }
 
-function lineOf(check: Check, condition: (typeof ISR_CONDITIONS)[number] | undefined, isKnown: boolean): Words {
+function lineOf(
+  check: Check,
+  condition: (typeof ISR_CONDITIONS)[number] | undefined,
+  isKnown: boolean,
+): Words {
   const sign = check.isMet ? '✓' : '✗';
   if (!('left' in check)) return { text: `${sign} ${labelText(check)}`, tone: 'plain' };
   const [left, right] = valueTexts(check);
   const numbers = `${left} ${isKnown ? SIGNS[check.operator] : '?'} ${right}`;
-  if (condition === undefined) return { text: `${labelText(check.left)} ${numbers}`, tone: 'plain' };
+  if (condition === undefined)
+    return { text: `${labelText(check.left)} ${numbers}`, tone: 'plain' };
   return {
     text: `${isKnown ? sign : '·'} ${conditions()[condition]}: ${numbers}`,
     tone: isKnown ? (check.isMet ? 'ok' : 'bad') : 'plain',

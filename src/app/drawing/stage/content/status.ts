@@ -12,8 +12,23 @@ import type { Head, Tone, Words } from './content';
 import { isCutOff } from './faults';
 import { isUnusable, pendingChanges, type Broker } from './replicas';
 
-const PLAIN: readonly Status['kind'][] = ['leader', 'follower', 'leads', 'noReplica', 'stopped', 'starting'];
-const BAD: readonly Status['kind'][] = ['crashed', 'halted', 'diskOffline', 'diskFailed', 'diskFull', 'truncates', 'notFetching'];
+const PLAIN: readonly Status['kind'][] = [
+  'leader',
+  'follower',
+  'leads',
+  'noReplica',
+  'stopped',
+  'starting',
+];
+const BAD: readonly Status['kind'][] = [
+  'crashed',
+  'halted',
+  'diskOffline',
+  'diskFailed',
+  'diskFull',
+  'truncates',
+  'notFetching',
+];
 /** A lag takes the place of these, because it grows between two frames too. */
 const LESSER: readonly Status['kind'][] = ['follower', 'behind', 'lags', 'idle'];
 /** What a lesson must have introduced before a status can name it. */

@@ -2,7 +2,18 @@
 import { grow, type Box } from '../../../ui/layout/geometry';
 import type { Tone } from '../content/content';
 import { explainedMark, plainMark } from './mark';
-import { chip, disc, edgeOf, glyph, hexagon, ORIGIN, raised, rect, ring, type Shape } from './shapes';
+import {
+  chip,
+  disc,
+  edgeOf,
+  glyph,
+  hexagon,
+  ORIGIN,
+  raised,
+  rect,
+  ring,
+  type Shape,
+} from './shapes';
 
 const SAMPLE_BOX = { x: -28, y: -14, width: 56, height: 28 };
 
@@ -14,8 +25,17 @@ function cornerOf({ height }: Box, k: number): number {
 export const label = plainMark<readonly Shape[]>('label', 'labels', (shapes) => shapes);
 export const backing = plainMark<readonly Shape[]>('backing', 'tracks', (shapes) => shapes);
 
-export const card = plainMark<{ box: Box; tone?: Tone }>('card', 'cards', ({ box, tone = 'plain' }, { k }) =>
-  raised(box, cornerOf(box, k), tone === 'plain' ? { fill: 'card' } : { fill: `${tone}-bg`, stroke: edgeOf(tone), strokeWidth: 2 * k }),
+export const card = plainMark<{ box: Box; tone?: Tone }>(
+  'card',
+  'cards',
+  ({ box, tone = 'plain' }, { k }) =>
+    raised(
+      box,
+      cornerOf(box, k),
+      tone === 'plain'
+        ? { fill: 'card' }
+        : { fill: `${tone}-bg`, stroke: edgeOf(tone), strokeWidth: 2 * k },
+    ),
 );
 
 export const downCard = explainedMark<{ box: Box }>(
@@ -28,20 +48,30 @@ export const downCard = explainedMark<{ box: Box }>(
 export const outline = explainedMark<{ box: Box; tone: Tone }>(
   'outline',
   'tracks',
-  ({ box, tone }, { k }) => [rect(box, cornerOf(box, k), { stroke: edgeOf(tone, 'accent'), strokeWidth: 3 * k })],
+  ({ box, tone }, { k }) => [
+    rect(box, cornerOf(box, k), { stroke: edgeOf(tone, 'accent'), strokeWidth: 3 * k }),
+  ],
   { box: SAMPLE_BOX, tone: 'plain' },
 );
 
 export const pending = explainedMark<{ box: Box }>(
   'pending',
   'tracks',
-  ({ box }, { k }) => [rect(box, cornerOf(box, k), { stroke: 'warn-mark', strokeWidth: 3 * k, dash: `${9 * k} ${7 * k}` })],
+  ({ box }, { k }) => [
+    rect(box, cornerOf(box, k), {
+      stroke: 'warn-mark',
+      strokeWidth: 3 * k,
+      dash: `${9 * k} ${7 * k}`,
+    }),
+  ],
   { box: SAMPLE_BOX },
 );
 
-export const isrGround = plainMark<{ box: Box; radius: number }>('isr-ground', 'ground', ({ box, radius }) => [
-  rect(box, radius, { fill: 'ok-bg' }),
-]);
+export const isrGround = plainMark<{ box: Box; radius: number }>(
+  'isr-ground',
+  'ground',
+  ({ box, radius }) => [rect(box, radius, { fill: 'ok-bg' })],
+);
 
 /** It lies over the rows, so that it can be seen to sweep across one. */
 export const isrEdge = explainedMark<{ box: Box; radius: number }>(
@@ -56,8 +86,10 @@ interface Badge {
   readonly radius: number;
 }
 
-export const badge = plainMark<Badge & { isDown: boolean }>('badge', 'labels', ({ broker, radius, isDown }) =>
-  chip(broker, ORIGIN, radius, isDown ? 'ink2' : 'ink'),
+export const badge = plainMark<Badge & { isDown: boolean }>(
+  'badge',
+  'labels',
+  ({ broker, radius, isDown }) => chip(broker, ORIGIN, radius, isDown ? 'ink2' : 'ink'),
 );
 
 export const lagRing = explainedMark<{ radius: number; share: number }>(
@@ -70,7 +102,10 @@ export const lagRing = explainedMark<{ radius: number; share: number }>(
 export const pausedSign = explainedMark<number>(
   'paused',
   'flights',
-  (radius) => [disc(ORIGIN, radius, { fill: 'warn-mark', stroke: 'card', strokeWidth: 2 }), glyph('pause', ORIGIN, radius * 1.5, { stroke: 'on-warn' })],
+  (radius) => [
+    disc(ORIGIN, radius, { fill: 'warn-mark', stroke: 'card', strokeWidth: 2 }),
+    glyph('pause', ORIGIN, radius * 1.5, { stroke: 'on-warn' }),
+  ],
   12,
 );
 
@@ -98,15 +133,32 @@ export const believedEpoch = explainedMark<{ epoch: number; radius: number }>(
 export const inSyncTile = explainedMark<{ box: Box; leads: boolean }>(
   'inSyncTile',
   'tracks',
-  ({ box, leads }, { k }) => [rect(box, Math.min(14 * k, box.width / 4), { fill: 'ok-bg', stroke: leads ? 'ok-mark' : 'ok-bg', strokeWidth: 2 * k })],
+  ({ box, leads }, { k }) => [
+    rect(box, Math.min(14 * k, box.width / 4), {
+      fill: 'ok-bg',
+      stroke: leads ? 'ok-mark' : 'ok-bg',
+      strokeWidth: 2 * k,
+    }),
+  ],
   { box: SAMPLE_BOX, leads: true },
 );
 
 export const outOfSyncTile = explainedMark<{ box: Box }>(
   'outOfSyncTile',
   'tracks',
-  ({ box }, { k }) => [rect(box, Math.min(14 * k, box.width / 4), { stroke: 'ink3', strokeWidth: 1.5, dash: `${4 * k} ${6 * k}` })],
+  ({ box }, { k }) => [
+    rect(box, Math.min(14 * k, box.width / 4), {
+      stroke: 'ink3',
+      strokeWidth: 1.5,
+      dash: `${4 * k} ${6 * k}`,
+    }),
+  ],
   { box: SAMPLE_BOX },
 );
 
-export const diskSign = explainedMark<number>('disk', 'labels', (size) => [glyph('disk', ORIGIN, size, { stroke: 'ink2', strokeWidth: 1.8 })], 30);
+export const diskSign = explainedMark<number>(
+  'disk',
+  'labels',
+  (size) => [glyph('disk', ORIGIN, size, { stroke: 'ink2', strokeWidth: 1.8 })],
+  30,
+);

@@ -9,7 +9,17 @@ import type { Shape } from './shapes';
 export type LegendName = keyof ReturnType<typeof legend>;
 
 /** From back to front. */
-export const LAYERS = ['ground', 'wires', 'cards', 'tracks', 'lines', 'records', 'labels', 'flights', 'copies'] as const;
+export const LAYERS = [
+  'ground',
+  'wires',
+  'cards',
+  'tracks',
+  'lines',
+  'records',
+  'labels',
+  'flights',
+  'copies',
+] as const;
 
 /** The sizes that an artboard gives all its marks. */
 export interface Scale {
@@ -85,9 +95,18 @@ const LEGEND_SCALE: Scale = { k: 0.8, small: 13, body: 14, title: 16 };
 type Draw<Props> = (props: Props, scale: Scale) => readonly Shape[];
 
 /** A mark that explains itself. */
-export function plainMark<Props>(name: string, layer: (typeof LAYERS)[number], draw: Draw<Props>): Definition<Props> {
+export function plainMark<Props>(
+  name: string,
+  layer: (typeof LAYERS)[number],
+  draw: Draw<Props>,
+): Definition<Props> {
   const index = LAYERS.indexOf(layer);
-  return (scale, placing, props) => ({ ...placing, name, layer: index, shapes: draw(props, scale) });
+  return (scale, placing, props) => ({
+    ...placing,
+    name,
+    layer: index,
+    shapes: draw(props, scale),
+  });
 }
 
 /** A mark with an entry in the legend, whose words are under its name there. */
@@ -97,5 +116,7 @@ export function explainedMark<Props>(
   draw: Draw<Props>,
   sample: NoInfer<Props>,
 ): Definition<Props> {
-  return Object.assign(plainMark(name, layer, draw), { entry: { name, shapes: () => draw(sample, LEGEND_SCALE) } });
+  return Object.assign(plainMark(name, layer, draw), {
+    entry: { name, shapes: () => draw(sample, LEGEND_SCALE) },
+  });
 }

@@ -3,7 +3,24 @@ import { boxAt, type Point, type Size } from '../../../ui/layout/geometry';
 import t from '#texts/stage';
 import type { Link, Request, Tone } from '../content/content';
 import { explainedMark, plainMark, type Scale } from './mark';
-import { centred, chip, disc, edgeOf, glyph, hexagon, inkOf, line, ORIGIN, raised, rect, ring, text, widthOf, type Colour, type Shape } from './shapes';
+import {
+  centred,
+  chip,
+  disc,
+  edgeOf,
+  glyph,
+  hexagon,
+  inkOf,
+  line,
+  ORIGIN,
+  raised,
+  rect,
+  ring,
+  text,
+  widthOf,
+  type Colour,
+  type Shape,
+} from './shapes';
 
 export interface WireProps extends Pick<Link, 'state' | 'isIdle'> {
   readonly points: readonly Point[];
@@ -21,27 +38,63 @@ function wireShapes({ points, state, isIdle, busy }: WireProps, { k }: Scale): S
 const STRAIGHT = [-28, 28].map((x) => ({ x, y: 0 }));
 
 /** A wire beside the rows, and one that runs across them. */
-export const wire = explainedMark<WireProps>('wire', 'wires', wireShapes, { points: STRAIGHT, state: 'open', isIdle: false });
+export const wire = explainedMark<WireProps>('wire', 'wires', wireShapes, {
+  points: STRAIGHT,
+  state: 'open',
+  isIdle: false,
+});
 export const innerWire = plainMark<WireProps>('inner-wire', 'lines', wireShapes);
 
-export const arrowhead = plainMark<{ angle: number; colour: Colour }>('arrowhead', 'lines', ({ angle, colour }, { k }) => [
-  glyph('chevron', ORIGIN, 22 * k, { stroke: colour, strokeWidth: 3 }, angle),
-]);
+export const arrowhead = plainMark<{ angle: number; colour: Colour }>(
+  'arrowhead',
+  'lines',
+  ({ angle, colour }, { k }) => [
+    glyph('chevron', ORIGIN, 22 * k, { stroke: colour, strokeWidth: 3 }, angle),
+  ],
+);
 
-export const port = plainMark<null>('port', 'labels', (_, { k }) => [disc(ORIGIN, 5 * k, { fill: 'card', stroke: 'wire', strokeWidth: 2.5 * k })]);
+export const port = plainMark<null>('port', 'labels', (_, { k }) => [
+  disc(ORIGIN, 5 * k, { fill: 'card', stroke: 'wire', strokeWidth: 2.5 * k }),
+]);
 
 function sign(radius: number, fill: Colour, icon: Shape): Shape[] {
   return [disc(ORIGIN, radius, { fill, stroke: 'card', strokeWidth: 1.5 }), icon];
 }
 
 export const SIGNS = {
-  open: explainedMark<number>('handle', 'labels', (radius) => [
-    disc(ORIGIN, radius * 0.92, { fill: 'card', stroke: 'wire', strokeWidth: 1.5 }),
-    glyph('cut', ORIGIN, radius * 1.2, { stroke: 'ink2', strokeWidth: 2 }),
-  ], 13),
-  cut: explainedMark<number>('disconnected', 'labels', (radius) => sign(radius, 'bad-mark', glyph('cut', ORIGIN, radius * 1.3, { stroke: 'on-ink' })), 13),
-  held: explainedMark<number>('held', 'labels', (radius) => sign(radius, 'warn-mark', glyph('pause', ORIGIN, radius * 1.3, { stroke: 'on-warn' })), 13),
-  slow: explainedMark<number>('slow', 'labels', (radius) => sign(radius, 'warn-mark', glyph('clock', ORIGIN, radius * 1.6, { stroke: 'on-warn', strokeWidth: 2.2 })), 13),
+  open: explainedMark<number>(
+    'handle',
+    'labels',
+    (radius) => [
+      disc(ORIGIN, radius * 0.92, { fill: 'card', stroke: 'wire', strokeWidth: 1.5 }),
+      glyph('cut', ORIGIN, radius * 1.2, { stroke: 'ink2', strokeWidth: 2 }),
+    ],
+    13,
+  ),
+  cut: explainedMark<number>(
+    'disconnected',
+    'labels',
+    (radius) => sign(radius, 'bad-mark', glyph('cut', ORIGIN, radius * 1.3, { stroke: 'on-ink' })),
+    13,
+  ),
+  held: explainedMark<number>(
+    'held',
+    'labels',
+    (radius) =>
+      sign(radius, 'warn-mark', glyph('pause', ORIGIN, radius * 1.3, { stroke: 'on-warn' })),
+    13,
+  ),
+  slow: explainedMark<number>(
+    'slow',
+    'labels',
+    (radius) =>
+      sign(
+        radius,
+        'warn-mark',
+        glyph('clock', ORIGIN, radius * 1.6, { stroke: 'on-warn', strokeWidth: 2.2 }),
+      ),
+    13,
+  ),
 } satisfies Record<Link['state'], unknown>;
 
 /** The arrow points in the direction that still works. */
@@ -49,19 +102,31 @@ export const oneWay = explainedMark<{ radius: number; angle: number; isCut: bool
   'oneWay',
   'labels',
   ({ radius, angle, isCut }) =>
-    sign(radius, isCut ? 'bad-mark' : 'warn-mark', glyph('arrow', ORIGIN, radius * 1.5, { stroke: isCut ? 'on-ink' : 'on-warn' }, angle)),
+    sign(
+      radius,
+      isCut ? 'bad-mark' : 'warn-mark',
+      glyph('arrow', ORIGIN, radius * 1.5, { stroke: isCut ? 'on-ink' : 'on-warn' }, angle),
+    ),
   { radius: 13, angle: 0, isCut: true },
 );
 
-export const heartbeat = explainedMark<number>('heartbeat', 'labels', (radius) => [
-  disc(ORIGIN, radius, { fill: 'card', stroke: 'ok-mark', strokeWidth: 1.5 }),
-  glyph('heartbeat', ORIGIN, radius * 1.6, { stroke: 'ok', strokeWidth: 2 }),
-], 13);
+export const heartbeat = explainedMark<number>(
+  'heartbeat',
+  'labels',
+  (radius) => [
+    disc(ORIGIN, radius, { fill: 'card', stroke: 'ok-mark', strokeWidth: 1.5 }),
+    glyph('heartbeat', ORIGIN, radius * 1.6, { stroke: 'ok', strokeWidth: 2 }),
+  ],
+  13,
+);
 
 export const session = explainedMark<{ radius: number; share: number }>(
   'session',
   'lines',
-  ({ radius, share }) => [disc(ORIGIN, radius, { fill: 'stage' }), ...ring(radius, share, radius * 0.3)],
+  ({ radius, share }) => [
+    disc(ORIGIN, radius, { fill: 'stage' }),
+    ...ring(radius, share, radius * 0.3),
+  ],
   { radius: 14, share: 0.6 },
 );
 
@@ -87,12 +152,31 @@ export const fetchCarrier = explainedMark<CarrierProps>(
     const room = hasEpoch ? width - 2 * radius - 4 : width - 4;
     const fits = height >= small + 2 && widthOf(word, small, 600) <= room;
     return [
-      rect(boxAt(ORIGIN, size), Math.min(height / 2, 13 * k), { fill: 'card', stroke: edgeOf(tone, isBacking ? 'card' : 'ink2'), strokeWidth: tone === 'plain' ? 1.5 : 2, dash: isStuck ? '3 4' : undefined }),
-      text(fits ? word : '', { x: hasEpoch ? -radius : 0, y: -0.5 }, small, { fill: inkOf(tone, 'ink'), anchor: 'middle', room }),
-      ...(hasEpoch ? hexagon(epoch, { x: fits && word !== '' ? width / 2 - radius - 4 * k : 0, y: 0 }, radius) : []),
+      rect(boxAt(ORIGIN, size), Math.min(height / 2, 13 * k), {
+        fill: 'card',
+        stroke: edgeOf(tone, isBacking ? 'card' : 'ink2'),
+        strokeWidth: tone === 'plain' ? 1.5 : 2,
+        dash: isStuck ? '3 4' : undefined,
+      }),
+      text(fits ? word : '', { x: hasEpoch ? -radius : 0, y: -0.5 }, small, {
+        fill: inkOf(tone, 'ink'),
+        anchor: 'middle',
+        room,
+      }),
+      ...(hasEpoch
+        ? hexagon(epoch, { x: fits && word !== '' ? width / 2 - radius - 4 * k : 0, y: 0 }, radius)
+        : []),
     ];
   },
-  { width: 54, height: 22, tone: 'plain', isStuck: false, sign: null, epoch: null, isBacking: false },
+  {
+    width: 54,
+    height: 22,
+    tone: 'plain',
+    isStuck: false,
+    sign: null,
+    epoch: null,
+    isBacking: false,
+  },
 );
 
 type RequestLook = Pick<Request, 'tone' | 'isStuck' | 'sign'> & Size;
@@ -103,17 +187,38 @@ export const token = explainedMark<RequestLook & { angle: number; isBacking: boo
   'flights',
   ({ tone, isStuck, sign: name, angle, isBacking, ...size }) => {
     const isVerdict = name === 'check' || name === 'cross';
-    const paint = { fill: isVerdict ? edgeOf(tone) : 'card', stroke: edgeOf(tone), strokeWidth: 1.5, dash: isStuck ? '3 4' : undefined };
+    const paint = {
+      fill: isVerdict ? edgeOf(tone) : 'card',
+      stroke: edgeOf(tone),
+      strokeWidth: 1.5,
+      dash: isStuck ? '3 4' : undefined,
+    };
     return [
       ...raised(boxAt(ORIGIN, size), size.height * (isBacking ? 0.28 : 0.5), paint, 1.5),
-      glyph(name, ORIGIN, isBacking ? 0 : size.height * 0.68, { stroke: isVerdict ? 'on-ink' : inkOf(tone), strokeWidth: isVerdict ? 3.4 : 2.2 }, angle),
+      glyph(
+        name,
+        ORIGIN,
+        isBacking ? 0 : size.height * 0.68,
+        { stroke: isVerdict ? 'on-ink' : inkOf(tone), strokeWidth: isVerdict ? 3.4 : 2.2 },
+        angle,
+      ),
     ];
   },
-  { width: 28, height: 28, tone: 'plain', isStuck: false, sign: 'envelope', angle: 0, isBacking: false },
+  {
+    width: 28,
+    height: 28,
+    tone: 'plain',
+    isStuck: false,
+    sign: 'envelope',
+    angle: 0,
+    isBacking: false,
+  },
 );
 
 /** A card that is too low for two lines has its brokers and its leader epoch after its title. */
-export const requestCard = explainedMark<RequestLook & NonNullable<Request['card']> & Pick<Request, 'epoch'>>(
+export const requestCard = explainedMark<
+  RequestLook & NonNullable<Request['card']> & Pick<Request, 'epoch'>
+>(
   'request',
   'flights',
   ({ tone, isStuck, sign: verdict, title, detail, brokers, epoch, ...size }, { k, small }) => {
@@ -123,25 +228,58 @@ export const requestCard = explainedMark<RequestLook & NonNullable<Request['card
     const y = isTall ? size.height * 0.21 : 0;
     const radius = small * 0.66;
     const words = brokers.length > 3 || !isTall ? '' : detail;
-    const start = isTall ? left + (words === '' ? 0 : widthOf(words, small, 500) + 4 * k) : left + widthOf(title, small) + 6 * k;
+    const start = isTall
+      ? left + (words === '' ? 0 : widthOf(words, small, 500) + 4 * k)
+      : left + widthOf(title, small) + 6 * k;
     const end = right - (epoch === null ? 0 : 2.4 * radius);
     const pitch = Math.min(2 * radius + 1, (end - start) / Math.max(1, brokers.length));
     const hasVerdict = verdict === 'check' || verdict === 'cross';
     const corner = { x: box.x + 2 * k, y: box.y + k };
     return [
-      ...raised(box, 12 * k, { fill: 'card', stroke: edgeOf(tone, 'ink'), strokeWidth: 2.2 * k, dash: isStuck && !hasVerdict ? '4 5' : undefined }, 3 * k),
+      ...raised(
+        box,
+        12 * k,
+        {
+          fill: 'card',
+          stroke: edgeOf(tone, 'ink'),
+          strokeWidth: 2.2 * k,
+          dash: isStuck && !hasVerdict ? '4 5' : undefined,
+        },
+        3 * k,
+      ),
       text(title, { x: left, y: -y }, small, { weight: 700, room: right - left }),
       text(words, { x: left, y }, small, { fill: 'ink2', weight: 500, room: end - left }),
-      ...(pitch < radius ? [] : brokers.flatMap((broker, at) => chip(broker, { x: start + (at + 0.5) * pitch, y }, Math.min(radius, pitch / 2)))),
+      ...(pitch < radius
+        ? []
+        : brokers.flatMap((broker, at) =>
+            chip(broker, { x: start + (at + 0.5) * pitch, y }, Math.min(radius, pitch / 2)),
+          )),
       ...(epoch === null ? [] : hexagon(epoch, { x: right - 1.1 * radius, y }, 1.1 * radius)),
-      ...(hasVerdict ? [disc(corner, 9 * k, { fill: edgeOf(tone), stroke: 'card', strokeWidth: 1.5 }), glyph(verdict, corner, 12 * k, { stroke: 'on-ink', strokeWidth: 3.6 })] : []),
+      ...(hasVerdict
+        ? [
+            disc(corner, 9 * k, { fill: edgeOf(tone), stroke: 'card', strokeWidth: 1.5 }),
+            glyph(verdict, corner, 12 * k, { stroke: 'on-ink', strokeWidth: 3.6 }),
+          ]
+        : []),
     ];
   },
-  { width: 60, height: 26, tone: 'plain', isStuck: false, sign: 'envelope', title: 'ISR', detail: '', brokers: [1], epoch: null },
+  {
+    width: 60,
+    height: 26,
+    tone: 'plain',
+    isStuck: false,
+    sign: 'envelope',
+    title: 'ISR',
+    detail: '',
+    brokers: [1],
+    epoch: null,
+  },
 );
 
 /** How many like requests one mark stands for. */
 export const count = plainMark<number>('count', 'copies', (number, { small }) => [
-  rect(boxAt(ORIGIN, { width: widthOf(`×${number}`, small) + 6, height: small + 2 }), small / 2, { fill: 'ink' }),
+  rect(boxAt(ORIGIN, { width: widthOf(`×${number}`, small) + 6, height: small + 2 }), small / 2, {
+    fill: 'ink',
+  }),
   centred(`×${number}`, ORIGIN, small, 'on-ink'),
 ]);

@@ -31,7 +31,13 @@ export type Shape =
   /** An arc that begins at the top. */
   | (Paint & Point & { readonly kind: 'ring'; readonly radius: number; readonly share: number })
   | (Paint & { readonly kind: 'line'; readonly points: readonly Point[]; readonly radius: number })
-  | (Paint & Point & { readonly kind: 'glyph'; readonly d: string; readonly size: number; readonly angle: number });
+  | (Paint &
+      Point & {
+        readonly kind: 'glyph';
+        readonly d: string;
+        readonly size: number;
+        readonly angle: number;
+      });
 
 export const ORIGIN: Point = { x: 0, y: 0 };
 
@@ -58,14 +64,25 @@ export function rect({ x, y, width, height }: Box, radius: number, paint: Paint)
 }
 
 export function disc({ x, y }: Point, radius: number, paint: Paint): Shape {
-  return rect({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }, radius, paint);
+  return rect(
+    { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
+    radius,
+    paint,
+  );
 }
 
 /** A ring that is filled to `share`, on a pale one. */
 export function ring(radius: number, share: number, strokeWidth: number): Shape[] {
   return [
     disc(ORIGIN, radius, { stroke: 'socket', strokeWidth }),
-    { kind: 'ring', ...ORIGIN, radius, share, strokeWidth, stroke: share < 1 ? 'warn-mark' : 'bad-mark' },
+    {
+      kind: 'ring',
+      ...ORIGIN,
+      radius,
+      share,
+      strokeWidth,
+      stroke: share < 1 ? 'warn-mark' : 'bad-mark',
+    },
   ];
 }
 
@@ -79,7 +96,17 @@ export function glyph(name: Glyph, { x, y }: Point, size: number, paint: Paint, 
 
 /** `y` is the middle of the line. */
 export function text(words: string, { x, y }: Point, size: number, look: Partial<Text> = {}): Text {
-  return { kind: 'text', text: words, x, y, size, fill: 'ink', weight: 600, anchor: 'start', ...look };
+  return {
+    kind: 'text',
+    text: words,
+    x,
+    y,
+    size,
+    fill: 'ink',
+    weight: 600,
+    anchor: 'start',
+    ...look,
+  };
 }
 
 export function centred(words: string, at: Point, size: number, fill: Colour, room?: number): Text {
@@ -89,7 +116,10 @@ export function centred(words: string, at: Point, size: number, fill: Colour, ro
 /** A broker's number is always in a circle. */
 export function chip(broker: number, at: Point, radius: number, fill = 'ink'): Shape[] {
   const digits = `${broker}`.length;
-  return [disc(at, radius, { fill }), centred(`${broker}`, at, radius * (digits === 1 ? 1.3 : 2.7 / digits), 'on-ink')];
+  return [
+    disc(at, radius, { fill }),
+    centred(`${broker}`, at, radius * (digits === 1 ? 1.3 : 2.7 / digits), 'on-ink'),
+  ];
 }
 
 export function epochColour(epoch: number | null): Colour {
@@ -119,7 +149,11 @@ export function edgeOf(tone: Tone, plain: Colour = 'ink2'): Colour {
   return tone === 'plain' ? plain : `${tone}-mark`;
 }
 
-export function fontOf({ size, weight, mono = false }: Pick<Text, 'size' | 'weight' | 'mono'>): Font {
+export function fontOf({
+  size,
+  weight,
+  mono = false,
+}: Pick<Text, 'size' | 'weight' | 'mono'>): Font {
   return { size, mono, bold: weight > 500, snug: true };
 }
 

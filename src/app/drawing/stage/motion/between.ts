@@ -6,12 +6,22 @@ import type { Mark, Scale } from '../marks/mark';
 import { ORIGIN } from '../marks/shapes';
 import { tween, type Timing } from './tween';
 
-function enclosureMarks(scale: Scale, key: string, { box, radius }: Pick<Enclosure, 'box' | 'radius'>): Mark[] {
-  return [isrGround(scale, { key: `ground ${key}`, ...ORIGIN }, { box, radius }), isrEdge(scale, { key: `edge ${key}`, ...ORIGIN }, { box, radius })];
+function enclosureMarks(
+  scale: Scale,
+  key: string,
+  { box, radius }: Pick<Enclosure, 'box' | 'radius'>,
+): Mark[] {
+  return [
+    isrGround(scale, { key: `ground ${key}`, ...ORIGIN }, { box, radius }),
+    isrEdge(scale, { key: `edge ${key}`, ...ORIGIN }, { box, radius }),
+  ];
 }
 
 export function marksAtRest({ marks, enclosures }: Picture, scale: Scale): readonly Mark[] {
-  return byLayer([...enclosures.flatMap((each, at) => enclosureMarks(scale, `${at} 0`, each)), ...marks]);
+  return byLayer([
+    ...enclosures.flatMap((each, at) => enclosureMarks(scale, `${at} 0`, each)),
+    ...marks,
+  ]);
 }
 
 /** An enclosure that splits into `parts`, or is merged from them, begins or ends as these pieces of itself. */
@@ -24,7 +34,12 @@ function pieceOf({ box }: Enclosure, part: Enclosure, parts: readonly Enclosure[
 }
 
 /** An enclosure turns into each one that it shares a member with, so its edge sweeps across the row that leaves or joins. */
-export function marksBetween(from: Picture, to: Picture, scale: Scale, timing: Timing): readonly Mark[] {
+export function marksBetween(
+  from: Picture,
+  to: Picture,
+  scale: Scale,
+  timing: Timing,
+): readonly Mark[] {
   const sharing = (one: Enclosure, { enclosures }: Picture) =>
     enclosures.filter(({ members }) => members.some((broker) => one.members.includes(broker)));
   const [before, after]: [Mark[], Mark[]] = [[...from.marks], [...to.marks]];
@@ -32,9 +47,19 @@ export function marksBetween(from: Picture, to: Picture, scale: Scale, timing: T
     const sources = sharing(is, from);
     if (sources.length === 0) after.unshift(...enclosureMarks(scale, `${at} 0`, is));
     for (const [place, was] of sources.entries()) {
-      const end = enclosureMarks(scale, `${at} ${place}`, { ...is, box: sources.length === 1 ? is.box : pieceOf(is, was, sources) });
+      const end = enclosureMarks(scale, `${at} ${place}`, {
+        ...is,
+        box: sources.length === 1 ? is.box : pieceOf(is, was, sources),
+      });
       const isStill = sources.length === 1 && JSON.stringify(was) === JSON.stringify(is);
-      before.push(...(isStill ? end : enclosureMarks(scale, `${at} ${place}`, { ...was, box: pieceOf(was, is, sharing(was, to)) })));
+      before.push(
+        ...(isStill
+          ? end
+          : enclosureMarks(scale, `${at} ${place}`, {
+              ...was,
+              box: pieceOf(was, is, sharing(was, to)),
+            })),
+      );
       after.unshift(...end);
     }
   }
@@ -43,5 +68,8 @@ export function marksBetween(from: Picture, to: Picture, scale: Scale, timing: T
   const stateOf = ({ enclosures, marks }: Picture): string =>
     `${enclosures.map(({ members }) => members).join()} ${marks.find(({ key }) => key === 'crown')?.y}`;
   // If the ISR or the leader changes, the cards show the decision before anything moves.
-  return tween(before, byLayer(after), { switchesAt: stateOf(from) === stateOf(to) ? 0.5 : 0.01, ...timing });
+  return tween(before, byLayer(after), {
+    switchesAt: stateOf(from) === stateOf(to) ? 0.5 : 0.01,
+    ...timing,
+  });
 }

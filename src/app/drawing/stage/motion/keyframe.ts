@@ -144,7 +144,8 @@ function frameAt(before: FrameData, { view: after, rule }: FrameData, nowMs: Ms)
     controller: controller === null ? null : { ...controller, brokers: sessions ?? [] },
   };
   // A decision stays for as long as the next frame shows it. The cluster view lacks the state of the rule's partition.
-  const keepsRule = before.cluster !== undefined || (rule.frame !== null && rule.frame === before.rule.frame);
+  const keepsRule =
+    before.cluster !== undefined || (rule.frame !== null && rule.frame === before.rule.frame);
   return {
     ...before,
     // The event is replaced, so that its change is no longer emphasised.

@@ -13,7 +13,16 @@ import { marksAtRest } from './between';
 /** A mark that fades, or a record that turns solid, counts as a movement of this distance. */
 const FADE = 16;
 /** These only follow other marks, or are read and not watched. */
-const INCIDENTAL = new Set(['label', 'card', 'outline', 'wire', 'inner-wire', 'port', 'arrowhead', 'count']);
+const INCIDENTAL = new Set([
+  'label',
+  'card',
+  'outline',
+  'wire',
+  'inner-wire',
+  'port',
+  'arrowhead',
+  'count',
+]);
 
 export interface Movement {
   /** How far the furthest mark travels, in the artboard's units. */
@@ -32,7 +41,12 @@ export function movementsOn(
   return (moment, phase) => {
     const picture = pictureAt(moment, phase, false);
     const [from, to] = [pictureAt(moment, phase - 1, false), picture].map(
-      (each) => new Map(marksAtRest(each, art).flatMap((mark) => (INCIDENTAL.has(mark.name) ? [] : [[mark.key, mark] as const]))),
+      (each) =>
+        new Map(
+          marksAtRest(each, art).flatMap((mark) =>
+            INCIDENTAL.has(mark.name) ? [] : [[mark.key, mark] as const],
+          ),
+        ),
     );
     const all = viewBoxOf(picture.view, room);
     const inShares = ({ x, y, width, height }: Box): Box => ({
@@ -54,10 +68,15 @@ function distanceBetween(from: Mark | undefined, to: Mark | undefined): number {
   if (to === undefined) return FADE;
   const start = from ?? to.enters ?? to;
   const stops = [start.stop ?? 0, to.stop ?? 0];
-  const travel = Math.max(lengthOf([start, to]), lengthOf(to.way?.slice(Math.min(...stops), Math.max(...stops) + 1) ?? []));
+  const travel = Math.max(
+    lengthOf([start, to]),
+    lengthOf(to.way?.slice(Math.min(...stops), Math.max(...stops) + 1) ?? []),
+  );
   const growth = max(to.shapes, (shape, at) => {
     const was = from?.shapes[at];
-    return shape.kind === 'rect' && was?.kind === 'rect' ? Math.max(Math.abs(shape.width - was.width), Math.abs(shape.height - was.height)) : 0;
+    return shape.kind === 'rect' && was?.kind === 'rect'
+      ? Math.max(Math.abs(shape.width - was.width), Math.abs(shape.height - was.height))
+      : 0;
   });
   return Math.max(travel, growth ?? 0, from?.name === to.name ? 0 : FADE);
 }

@@ -43,7 +43,10 @@ export function tween(from: readonly Mark[], to: readonly Mark[], timing: Timing
   const { share, isLinear = false, switchesAt = 0.5 } = timing;
   const left = new Map(from.map((mark) => [mark.key, mark]));
   const until = to.some((mark) => turnsSolid(left.get(mark.key), mark)) ? SOLID_FROM : PAUSE_FROM;
-  const moving = { now: isLinear ? share : () => phase(share(), { from: 0, to: until }), switchesAt };
+  const moving = {
+    now: isLinear ? share : () => phase(share(), { from: 0, to: until }),
+    switchesAt,
+  };
   const solid = { now: () => phase(share(), { from: SOLID_FROM, to: 1 }), switchesAt: 0.5 };
   const marks = to.map((mark) => {
     const was = left.get(mark.key);
@@ -56,7 +59,11 @@ export function tween(from: readonly Mark[], to: readonly Mark[], timing: Timing
   if (left.size === 0) return marks;
   // A mark that leaves vanishes before its replacement appears.
   const leaving = Array.from(left.values(), (mark) =>
-    withGetter({ ...mark, target: undefined, control: undefined }, 'opacity', () => (mark.opacity ?? 1) * (1 - phase(moving.now(), { from: 0.1, to: 0.4 }))),
+    withGetter(
+      { ...mark, target: undefined, control: undefined },
+      'opacity',
+      () => (mark.opacity ?? 1) * (1 - phase(moving.now(), { from: 0.1, to: 0.4 })),
+    ),
   );
   return byLayer([...leaving, ...marks]);
 }
@@ -87,7 +94,8 @@ function posed(from: Pose, to: Mark, { now }: Clock): Mark {
   const opacity = { from: from.opacity ?? 1, to: to.opacity ?? 1 };
   // A request that disappears into its receiver, or under another, does so at the end of its way.
   const seen = opacity.to < opacity.from ? { from: 0.7, to: 1 } : { from: 0, to: 0.3 };
-  if (opacity.from !== opacity.to) withGetter(made, 'opacity', () => between(opacity, phase(now(), seen)));
+  if (opacity.from !== opacity.to)
+    withGetter(made, 'opacity', () => between(opacity, phase(now(), seen)));
   return made;
 }
 
@@ -95,15 +103,23 @@ function withShapes(mark: Mark, from: readonly Shape[], clock: Clock): Mark {
   const { shapes: to } = mark;
   if (from === to) return mark;
   const isAlike = from.length === to.length && from.every(({ kind }, at) => kind === to[at]?.kind);
-  if (!isAlike) return withGetter(mark, 'shapes', () => (clock.now() < clock.switchesAt ? from : to));
-  return Object.assign(mark, { shapes: to.map((shape, at) => shapeBetween(from[at] ?? shape, shape, clock)) });
+  if (!isAlike)
+    return withGetter(mark, 'shapes', () => (clock.now() < clock.switchesAt ? from : to));
+  return Object.assign(mark, {
+    shapes: to.map((shape, at) => shapeBetween(from[at] ?? shape, shape, clock)),
+  });
 }
 
 function shapeBetween(from: Shape, to: Shape, { now, switchesAt }: Clock): Shape {
   if (from === to) return to;
   const made = { ...to };
   // Other words do not slide into the place of the former ones.
-  const isReworded = from.kind === 'text' && to.kind === 'text' && from.text !== to.text && from.text !== '' && to.text !== '';
+  const isReworded =
+    from.kind === 'text' &&
+    to.kind === 'text' &&
+    from.text !== to.text &&
+    from.text !== '' &&
+    to.text !== '';
   for (const name in { ...from, ...to }) {
     const [was, is]: unknown[] = [Reflect.get(from, name), Reflect.get(to, name)];
     if (was === is) continue;
@@ -111,11 +127,21 @@ function shapeBetween(from: Shape, to: Shape, { now, switchesAt }: Clock): Shape
       withGetter(made, name, () => between({ from: was, to: is }, now()));
     else withGetter(made, name, () => (now() < switchesAt ? was : is));
   }
-  if (from.kind === 'line' && to.kind === 'line' && from.points !== to.points && from.points.length === to.points.length)
-    withGetter(made, 'points', () => to.points.map((point, at) => pointBetween(from.points[at] ?? point, point, now())));
+  if (
+    from.kind === 'line' &&
+    to.kind === 'line' &&
+    from.points !== to.points &&
+    from.points.length === to.points.length
+  )
+    withGetter(made, 'points', () =>
+      to.points.map((point, at) => pointBetween(from.points[at] ?? point, point, now())),
+    );
   return made;
 }
 
 function pointBetween(from: Point, to: Point, share: number): Point {
-  return { x: between({ from: from.x, to: to.x }, share), y: between({ from: from.y, to: to.y }, share) };
+  return {
+    x: between({ from: from.x, to: to.x }, share),
+    y: between({ from: from.y, to: to.y }, share),
+  };
 }

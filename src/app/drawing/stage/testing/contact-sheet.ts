@@ -11,12 +11,18 @@ import Stage from '../Stage.svelte';
 import { framesOf, sandboxFrames, stepsIn } from './frames';
 
 /** A run is a scenario's id, or `brokers-seed` for a random one. By default they are the course and four random runs. */
-export async function figuresOf(given: readonly string[], artboard: ArtboardName, language: Language): Promise<readonly string[]> {
+export async function figuresOf(
+  given: readonly string[],
+  artboard: ArtboardName,
+  language: Language,
+): Promise<readonly string[]> {
   choose(await loadLanguage(language));
   const runs = given.length > 0 ? given : [...COURSE, '1-1', '3-1', '4-2', '6-3'];
   const { width, height } = ARTBOARDS[artboard];
   const figure = (run: string, frame: FrameData): string => {
-    const { body } = render(Stage, { props: { moment: { before: null, frame, progress: 1 }, width, height, artboard } });
+    const { body } = render(Stage, {
+      props: { moment: { before: null, frame, progress: 1 }, width, height, artboard },
+    });
     const words = `${run}/${frame.index}: ${frame.summary?.sentence ?? frame.sentence}`;
     return `<figure style="width: ${width}px">${body}<figcaption>${escapeUTF8(words)}</figcaption></figure>`;
   };

@@ -4,12 +4,22 @@ import type { Places } from '../../../drawing/layout';
 import { grow, type Box } from '../../../ui/layout/geometry';
 
 /** The parts of one run's stage that show a difference. In the cluster view, that is always a count on a card. */
-export function differenceBoxes(difference: Difference, partition: PartitionView, places: Places): readonly Box[] {
+export function differenceBoxes(
+  difference: Difference,
+  partition: PartitionView,
+  places: Places,
+): readonly Box[] {
   const boxes = ownBoxes(difference, partition, places).filter((box) => box !== undefined);
-  return (boxes.length > 0 ? boxes : [places.cardOf(cardOf(difference)) ?? []].flat()).map((box) => grow(box, 1.5));
+  return (boxes.length > 0 ? boxes : [places.cardOf(cardOf(difference)) ?? []].flat()).map((box) =>
+    grow(box, 1.5),
+  );
 }
 
-function ownBoxes(difference: Difference, { leader, highWatermark }: PartitionView, places: Places) {
+function ownBoxes(
+  difference: Difference,
+  { leader, highWatermark }: PartitionView,
+  places: Places,
+) {
   const { log } = places;
   if (log === null) return [];
   switch (difference.kind) {
@@ -18,7 +28,9 @@ function ownBoxes(difference: Difference, { leader, highWatermark }: PartitionVi
       return [places.headOf(leader)];
     case 'isr': {
       const [a, b] = difference.sides;
-      return [...a, ...b].filter((id) => !a.includes(id) || !b.includes(id)).map((id) => places.headOf(id));
+      return [...a, ...b]
+        .filter((id) => !a.includes(id) || !b.includes(id))
+        .map((id) => places.headOf(id));
     }
     case 'highWatermark': {
       const slot = log.slotOf(leader, highWatermark);
@@ -33,6 +45,13 @@ function ownBoxes(difference: Difference, { leader, highWatermark }: PartitionVi
 
 function cardOf({ kind }: Difference): 'producer' | 'consumer' | 'controller' {
   if (kind === 'response') return 'consumer';
-  const ofController = ['offline', 'belowMinIsr', 'underReplicated', 'leader', 'leaderEpoch', 'highWatermark'];
+  const ofController = [
+    'offline',
+    'belowMinIsr',
+    'underReplicated',
+    'leader',
+    'leaderEpoch',
+    'highWatermark',
+  ];
   return ofController.includes(kind) ? 'controller' : 'producer';
 }

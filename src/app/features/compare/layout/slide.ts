@@ -1,4 +1,3 @@
-
 /** Heights in the units of a 1280x720 screen. */
 export const SLIDE_NAME_HEIGHT = 40;
 const BAND_HEIGHT = 122;

@@ -17,25 +17,29 @@ export function asksAboutAppearance(query: string): boolean {
 
 /** A look's English words, its name in other languages' `search.json`, and the entries of the legend that have it. */
 const LOOKS = [
-  [/\bgreen\b/i, 'green', ['ok']],
-  [/\b(?:orange|amber|yellow|brown)\b/i, 'amber', ['warn', 'unflushed', 'pending', 'slowest']],
-  [/\bred\b/i, 'red', ['bad', 'rejection', 'disconnected']],
-  [/\bblue\b/i, 'blue', ['epochs', 'enclosure', 'flag']],
+  [/\bgreen\b/i, 'green', ['enclosure', 'progress', 'inSyncTile']],
+  [
+    /\b(?:orange|amber|yellow|brown)\b/i,
+    'amber',
+    ['slowest', 'lag', 'pending', 'unflushed', 'held'],
+  ],
+  [/\bred\b/i, 'red', ['lost', 'disconnected']],
+  [/\bblue\b/i, 'blue', ['epochs', 'outline']],
   [/\b(?:violet|purple|teal|turquoise)\b/i, 'violet', ['epochs']],
-  [/\bgr[ae]y\b/i, 'grey', ['stored']],
+  [/\bgr[ae]y\b/i, 'grey', ['down']],
   [/\bsolid\b/i, 'solid', ['committed']],
   [/\b(?:(?:cross)?hatch\w*|strip(?:ed|es|y)|shaded)\b/i, 'hatched', ['uncommitted']],
   [
     /\b(?:dashed|dotted)\b/i,
     'dashed',
-    ['slot', 'unflushed', 'pending', 'disconnected', 'held', 'outside', 'fetch', 'zone'],
+    ['slot', 'lost', 'unflushed', 'pending', 'wire', 'outOfSyncTile'],
   ],
-  [/\bhollow\b/i, 'hollow', ['deposed', 'outside', 'dots']],
+  [/\bhollow\b/i, 'hollow', ['uncommitted', 'deposed', 'outside']],
   [/\bcrowns?\b/i, 'crown', ['leader', 'deposed']],
-  [/\bcrossed[ -]out\b/i, 'crossedOut', ['truncated']],
-  [/\bbars?\b/i, 'bar', ['progress', 'slowest', 'outside', 'load']],
+  [/\bcrossed[ -]out\b/i, 'crossedOut', ['lost']],
+  [/\bbars?\b/i, 'bar', ['progress', 'slowest', 'outside']],
   [/\bhexagons?\b/i, 'hexagon', ['leaderEpoch']],
-  [/\brings?\b/i, 'ring', ['lag']],
+  [/\brings?\b/i, 'ring', ['lag', 'session']],
 ] as const;
 
 export type LegendEntry = (typeof LOOKS)[number][2][number];

@@ -20,11 +20,7 @@ export function gestureOf({ of }: QuestionInfo['about']): Gesture | null {
 }
 
 /** The replicas that a question is about. None if another partition is open. */
-export function replicasOf(
-  { about }: QuestionInfo,
-  places: Places,
-  partitions: readonly string[],
-) {
+export function replicasOf({ about }: QuestionInfo, places: Places, partitions: readonly string[]) {
   return places.replicasOf(('partition' in about ? about.partition : undefined) ?? partitions[0]);
 }
 
@@ -58,6 +54,7 @@ export function offsetScale(
     start: about.of === 'logEndOffset' ? broker.log.endOffset : broker.highWatermark,
     offsets: Array.from({ length: max - min + 1 }, (_, at) => min + at),
     xOf,
-    offsetAt: (x) => clamp(min + Math.round((x - xOf(min)) / (xOf(min + 1) - xOf(min))), { min, max }),
+    offsetAt: (x) =>
+      clamp(min + Math.round((x - xOf(min)) / (xOf(min + 1) - xOf(min))), { min, max }),
   };
 }

@@ -1,7 +1,12 @@
 /** The control that a lesson asks for is where the sandbox has it. */
 import { thingOf, type ControlledThing } from '#core/control';
 import type { Invitation } from '#worker/protocol/index';
-import { CONTROL, type ControlNeeds, type ControlPlace, type Places } from '../../../drawing/layout';
+import {
+  CONTROL,
+  type ControlNeeds,
+  type ControlPlace,
+  type Places,
+} from '../../../drawing/layout';
 import { widthOf } from '../../../drawing/parts';
 import { boxAt, square, type Box } from '../../../ui/layout/geometry';
 
@@ -32,10 +37,20 @@ export function placeControl(
     const width = side + widthOf(label, places.small) + 10;
     const hasLabel = width <= own.box.width + 30;
     const least = own.key === 'producer' ? own.box.width : side;
-    return { box: { ...own.box, width: Math.max(least, hasLabel ? width : 0), height: side }, hasLabel };
+    return {
+      box: { ...own.box, width: Math.max(least, hasLabel ? width : 0), height: side },
+      hasLabel,
+    };
   }
   const head = places.headOf(on.find((end) => typeof end === 'number') ?? null);
-  if (head !== undefined) return { box: boxAt({ x: head.x, y: head.y + head.height / 2 }, square(side)), hasLabel: false };
+  if (head !== undefined)
+    return {
+      box: boxAt({ x: head.x, y: head.y + head.height / 2 }, square(side)),
+      hasLabel: false,
+    };
   const card = own?.box ?? places.cardOf('producer') ?? { x: side, y: side, width: 0, height: 0 };
-  return { box: boxAt({ x: card.x + card.width * 0.33, y: card.y + card.height }, square(side)), hasLabel: false };
+  return {
+    box: boxAt({ x: card.x + card.width * 0.33, y: card.y + card.height }, square(side)),
+    hasLabel: false,
+  };
 }

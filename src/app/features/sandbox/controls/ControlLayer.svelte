@@ -68,7 +68,8 @@
   function withMenu({ key, box, isFree }: ControlPlace): readonly ControlLine[] {
     const [first = { id: key, parts: [] }, ...rest] = lines?.get(key) ?? [];
     const { selection, name } = aboutThing(key);
-    const isFull = isFree && key !== 'producer' && box.width < (first.parts.length + 1) * CONTROL.side * scale;
+    const isFull =
+      isFree && key !== 'producer' && box.width < (first.parts.length + 1) * CONTROL.side * scale;
     if (selection === null || !hasMenus || isFull) return [first, ...rest];
     return [{ ...first, parts: [...first.parts, menuButton(selection, name)] }, ...rest];
   }

@@ -9,22 +9,17 @@ import { shownFrame } from '../../../run/motion';
 
 const touch = new MediaQuery('pointer: coarse');
 
-interface Room extends Pick<ControlNeeds, 'isForFinger'> {
-  /** Whether MiniKafka's calls are on the stage, because there is no side column for them. */
-  readonly hasCalls: boolean;
-}
-
 export function controlNeeds(
   view: ClusterView<unknown>,
   kinds: readonly ControlKind[],
-  { isForFinger, hasCalls }: Room,
+  isForFinger: boolean,
 ): ControlNeeds {
   const { network } = view.capabilities;
   const has = (kind: ControlKind): boolean => kinds.includes(kind);
   // MiniKafka's producer has its leader epoch in the place of the rate.
   const hasRate = has('rate') && (!network || (view.clients?.producers.length ?? 0) > 0);
   const producerLines = [has('send'), has('acks'), hasRate].filter(Boolean).length;
-  const hasBrokers = network ? has('crash') || has('restart') || has('pause') : hasCalls && has('calls');
+  const hasBrokers = network ? has('crash') || has('restart') || has('pause') : has('calls');
   return {
     things: [
       ...(producerLines > 0 ? (['producer'] as const) : []),
@@ -45,7 +40,6 @@ export function stageControls(
   { session, commands, controls, selector }: RunContext,
   layer: NonNullable<StageControls['layer']>,
   isSmall: boolean,
-  hasCalls = false,
 ): StageControls | undefined {
   const viewNow = (): ClusterView<unknown> | null =>
     session.moment && shownFrame(session.moment).view;
@@ -53,10 +47,7 @@ export function stageControls(
   if (view === null) return undefined;
   return {
     layer,
-    needs: controlNeeds(view, controls.kinds, {
-      isForFinger: isSmall || touch.current,
-      hasCalls,
-    }),
+    needs: controlNeeds(view, controls.kinds, isSmall || touch.current),
     onlink({ broker: from, peer: to, isolated }, anchor) {
       if (isolated !== undefined) {
         commands.perform({ type: 'reconnect', node: isolated });
