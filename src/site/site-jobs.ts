@@ -156,7 +156,7 @@ async function questionPages(
 }
 
 /** A lesson's preview is its first figure, which shows its problem. */
-function previewsOf({ id, number, title }: LearnEntry, { run, steps }: ArticleContent) {
+function previewsOf({ id, number, title }: LearnEntry, { steps }: ArticleContent) {
   const moment = steps[0]?.moment ?? null;
   if (moment === null) throw new Error(`${id} has no first figure.`);
   const draw = (label: string, heading: string): string =>

@@ -7,12 +7,10 @@ import type { Moment } from '#app/run/moment';
 import { Moments } from '#app/run/moments';
 import type { Session } from '#app/run/session.svelte.ts';
 import { ComparedMoments, type ComparedMoment } from '#app/features/compare/compared-moments';
-import { slideLayout } from '#app/features/compare/layout/slide';
 import type { ChartedTry } from '#app/features/try-it/figure-data';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import type { FrameFormat, Size } from './layout/size';
-import { freeSize, stageArea } from './layout/stage-area';
 import { comparisonFileName, scriptOfComparison } from './script-of-comparison';
 import { scriptOfRun } from './script-of-run';
 import { sweepOf, type TrySweep } from './try-sweep';
@@ -81,7 +79,7 @@ export function runSubject(session: Session, run: RunInfo, step: StepInfo | null
       if (script === null) throw new Error('No run is open.');
       return script;
     },
-    scenes(size) {
+    scenes() {
       const moments = new Moments(session);
       const playing = session.overview?.playing;
       return async (position) => ({ run, playing, moment: await moments.at(position) });
@@ -99,7 +97,7 @@ export function comparisonSubject(
     hasOneStage: false,
     step: null,
     script: () => scriptOfComparison(session, source, info),
-    scenes(size) {
+    scenes() {
       const moments = new ComparedMoments(session, { source, info });
       return async (position) => ({ compared: { info, moment: await moments.at(position) } });
     },

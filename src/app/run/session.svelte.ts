@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import type { Command } from '#core/command';
-import type { BrokerId, Ms, Offset } from '#core/ids';
+import type { Ms, Offset } from '#core/ids';
 import type { ClusterConfig, Selection } from '#core/model';
 import type { Language } from '#i18n/languages';
 import type {

@@ -1,4 +1,3 @@
-import type { BrokerId } from '#core/ids';
 import type { Overview, RunInfo, RunSnapshot } from '#worker/protocol/index';
 import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import { FrameStore, NO_FRAMES } from './frame-store';

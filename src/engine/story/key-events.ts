@@ -10,8 +10,6 @@ import {
   countedFollowers,
   establishedLeader,
   linkOf,
-  type BrokerInternals,
-  type BrokerView,
   type ClusterView,
 } from '#core/view';
 import { IMPORTANCE, type Importance } from '../importance';

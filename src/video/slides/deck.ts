@@ -12,7 +12,6 @@ import { videoMs } from '../layout/frames';
 import { movesOf, scaled } from '../layout/motion';
 import type { Shot } from '../layout/script';
 import type { FrameFormat } from '../layout/size';
-import { stageArea } from '../layout/stage-area';
 import { allPages } from '../script-of-run';
 import type { FrameContent } from '../subject';
 import { pressesOfRun, pressesOfTalk, type Press } from './presses';

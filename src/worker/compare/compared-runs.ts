@@ -56,7 +56,7 @@ export interface ComparedRuns {
 export function comparedRuns(context: Context, source: ComparisonSource): Promise<ComparedRuns> {
   switch (source.kind) {
     case 'kips':
-      return twoVersions(context, source.id);
+      return twoVersions(source.id);
     case 'versus':
       return twoModels(source.id);
     case 'runs':
@@ -66,7 +66,7 @@ export function comparedRuns(context: Context, source: ComparisonSource): Promis
   }
 }
 
-async function twoVersions({ scenarios }: Context, id: string): Promise<ComparedRuns> {
+async function twoVersions(id: string): Promise<ComparedRuns> {
   const kip = comparisons.find((each) => each.id === id);
   if (kip === undefined) throw cannotCompare(t().unknownComparison(id));
   const trackOfSide = (side: Side) => trackOf('kafka', configOfSide(kip, side), kip.commands);
@@ -172,7 +172,6 @@ function messagesHit(track: TrackHandle): string {
 async function comparedRun(context: Context, id: string) {
   if (isShareCode(id)) {
     const { link, run, track, isDifferent } = await replayLink(id);
-    const scenario = link.lesson ?? (await context.scenarios.find(run.scenarioId));
     return {
       run,
       track,

@@ -22,7 +22,7 @@ import type { Mark } from '../marks/mark';
 import { chip, glyph, ORIGIN, rect, text, widthOf } from '../marks/shapes';
 import { badgeOf, crownOn } from './heads';
 import { CONTROL, ORDER, targetOf, type ControlNeeds } from './picture';
-import { slotBox, type Grid, type PlacedRow } from './rows';
+import { type Grid, type PlacedRow } from './rows';
 
 const QUIET = { fill: 'ink2', weight: 500 } as const;
 /** The width of the control for min.insync.replicas. */
