@@ -10,7 +10,7 @@ import { createServer } from 'vite';
 import { requireChromium } from './browsers.mjs';
 
 const FOLDER = 'test-results/contact-sheet';
-const SHEET = { width: 2_440, height: 2_200 };
+const SHEET = { width: 2_600, height: 2_200 };
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -40,7 +40,7 @@ await server.close();
 const font = (name: string, file: string): string =>
   `@font-face { font-family: '${name}'; font-weight: 100 900; src: url(data:font/woff2;base64,${readFileSync(`src/app/shell/fonts/${file}.woff2`, 'base64')}) }`;
 const style = `${font('Inter', 'inter')} ${font('JetBrains Mono', 'jetbrains-mono-bold')} ${readFileSync('src/app/ui/kit/theme.css', 'utf8')}
-  body { display: flex; flex-wrap: wrap; gap: 8px; margin: 0; background: var(--page); color: var(--ink); font: 16px var(--sans) }
+  body { display: flex; flex-wrap: wrap; gap: 8px; width: fit-content; height: auto; min-height: 0; margin: 0; background: var(--page); color: var(--ink); font: 16px var(--sans) }
   figure { margin: 0 } figcaption { height: 40px; overflow: hidden } svg { display: block; background: var(--stage) } .mono { font-family: var(--mono) }`;
 
 rmSync(FOLDER, { recursive: true, force: true });

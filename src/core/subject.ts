@@ -26,7 +26,7 @@ export const HIGHLIGHTS = [
   'minIsr',
   /** The high watermark line, and the bars under the leader's log that end at each follower's last fetch offset. */
   'highWatermark',
-  /** The hatching of records above the high watermark. */
+  /** The outline of records above the high watermark. */
   'uncommitted',
   /** The empty slot at the end of each log. */
   'logEndOffset',

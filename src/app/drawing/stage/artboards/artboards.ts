@@ -184,7 +184,7 @@ const tall: Artboard = {
   busX: 10,
   railX: 384,
   request: { width: 196, height: 22, rest: { x: 294, y: 413 }, x: null },
-  cluster: { rows: box(4, 98, 388, 300), headWidth: 104 },
+  cluster: { rows: box(4, 98, 388, 300), headWidth: 116 },
 };
 
 /** A short phone, and the room beside a chart. */
@@ -205,7 +205,7 @@ const square: Artboard = {
     { bar: 5, gap: 3, pad: 3, tag: 18, tagsOnTop: true },
   ],
   request: { ...tall.request, height: 20, rest: { x: 294, y: 286 } },
-  cluster: { rows: box(4, 86, 388, 186), headWidth: 104 },
+  cluster: { rows: box(4, 94, 388, 180), headWidth: 116 },
 };
 
 /** One of two runs side by side on a slide. The comparison's caption takes the rule's place. */
@@ -240,7 +240,7 @@ const low: Artboard = {
   busX: 143,
   railX: 600,
   request: { width: 96, height: 34, rest: { x: 559, y: 194 }, x: 550 },
-  cluster: { rows: box(139, 42, 468, 146), headWidth: 104 },
+  cluster: { rows: box(139, 50, 468, 140), headWidth: 116 },
 };
 
 /** Only the brokers and their logs, for a reader who knows no Kafka yet. */
@@ -259,6 +259,7 @@ const plain: Artboard = {
     { bar: 0, gap: 8, pad: 9, tag: 0 },
     { bar: 0, gap: 6, pad: 7, tag: 0 },
   ],
+  cluster: { rows: box(16, 18, 508, 304), headWidth: 216 },
 };
 
 /** A thumbnail, which has no words. */

@@ -212,7 +212,8 @@ function lowList(content: ListCard, place: CardPlace): Filled {
         weight: 700,
       }),
       text(
-        shortenText(subtitle, { room: left - x - 4, font: fontOf({ size: small, weight: 500 }) }),
+        subtitle &&
+          shortenText(subtitle, { room: left - x - 4, font: fontOf({ size: small, weight: 500 }) }),
         { x, y: box.height * 0.72 },
         small,
         QUIET,

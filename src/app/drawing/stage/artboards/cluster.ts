@@ -56,7 +56,7 @@ export function clusterPicture(
   const left = room.x + art.cluster.headWidth + (place === 'beside' ? BESIDE : 0);
   // The end of each row is kept for its link's sign and its requests.
   const end = art.cards === null ? 4 : 32 * k;
-  const pitch = Math.min(260 * k, (rightOf(room) - end - left) / columns.length);
+  const pitch = Math.min(320 * k, (rightOf(room) - end - left) / columns.length);
   const tileAt = (column: number, broker: unknown): Box => {
     const { y, height } = grow(rowAt(broker), -Math.min(13 * k, base * 0.11));
     const inset = Math.min(6 * k, pitch * 0.06);
@@ -331,7 +331,7 @@ function routeIn(
         box.y > y
           ? gap(card === null ? middle(box).x : Infinity)
           : card === null
-            ? { x: rightOf(box) - size.width / 2, y: bottomOf(box) + size.height * 0.2 }
+            ? { x: (client === 'consumer' ? 4 : 2) * size.width, y: bottomOf(box) + size.height }
             : gap(Infinity),
       ];
     },

@@ -10,7 +10,7 @@ import { bottomOf, square, type Point, type Size } from '../../../ui/layout/geom
 import type { Content, Fetch, Link } from '../content/content';
 import { emptySlot, RECORDS } from '../marks/logs';
 import { LAYERS, type Mark, type Placing } from '../marks/mark';
-import { arrowhead, fetchCarrier, innerWire } from '../marks/network';
+import { arrowhead, count, fetchCarrier, fetchWidth, innerWire } from '../marks/network';
 import { epochColour, ORIGIN, rect } from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { ORDER, targetOf } from './picture';
@@ -111,13 +111,29 @@ export function fetchMarks(
             carrierMarks(each, way, {
               grid,
               source,
-              isCovered: own.slice(0, place).some((other) => other.at === each.at),
+              isCovered:
+                own.slice(0, place).some((other) => other.at === each.at) ||
+                waitingWith(each, content, grid).indexOf(each) > 0,
+              number: waitingWith(each, content, grid).length,
             }),
           )
         : []),
     ];
   });
   return { marks, wires };
+}
+
+/** The fetches that rest at the same edge of a row without bars, where they are one mark with a count. */
+function waitingWith(fetch: Fetch, { fetches }: Content, grid: Grid): readonly Fetch[] {
+  const source = rowOf(grid, fetch.receiver);
+  if (fetch.at !== 'receiver' || source?.barYs.size !== 0) return [];
+  const isBelow = ({ requester }: Fetch): boolean => (rowOf(grid, requester)?.y ?? 0) > source.y;
+  return fetches.filter(
+    (other) =>
+      other.at === 'receiver' &&
+      other.receiver === fetch.receiver &&
+      isBelow(other) === isBelow(fetch),
+  );
 }
 
 /** A request's arrow points along the gutter towards the leader, and a response's into the follower's slot. */
@@ -150,8 +166,9 @@ function directionOf(
 function carrierMarks(
   fetch: Fetch,
   way: Way,
-  { grid, source, isCovered }: { grid: Grid; source: PlacedRow; isCovered: boolean },
+  given: { grid: Grid; source: PlacedRow; isCovered: boolean; number: number },
 ): readonly Mark[] {
+  const { grid, source, isCovered, number } = given;
   const { art, density, record: slot } = grid;
   const { k, small } = art;
   const { key, record, isDelivered } = fetch;
@@ -161,9 +178,11 @@ function carrierMarks(
   const pill =
     stop === 3 && !hasBar
       ? square(Math.min(small + 5 * k, source.base / 2))
-      : { width: low > small ? Math.min(slot.width + 4 * k, 4 * small) : 1.8 * low, height: low };
+      : { width: low > small ? fetchWidth(art) : 1.8 * low, height: low };
   const size = record !== null && stop === 0 ? slot : pill;
-  const placing = { ...way[stop], way, stop, opacity: isCovered ? 0 : 1 };
+  // A fetch that is wider than its slot begins where the slot does.
+  const x = way[stop].x + Math.max(0, size.width - grid.pitch + 4 * k) / 2;
+  const placing = { ...way[stop], x, way, stop, opacity: isCovered ? 0 : 1 };
   const target = isDelivered
     ? undefined
     : targetOf(fetch, size, { testId: 'fetch', order: ORDER.message, group: 'messages' });
@@ -179,7 +198,13 @@ function carrierMarks(
       epoch: record === null ? fetch.epoch : null,
     },
   );
-  if (record === null) return [carrier];
+  const beside = {
+    key: `${key} count`,
+    x: x - size.width / 2 - small,
+    y: placing.y + Math.sign(placing.y - source.y) * 10 * k,
+  };
+  const counted = number > 1 && !isCovered ? [count(art, beside, number)] : [];
+  if (record === null) return [carrier, ...counted];
   const inset = isDelivered ? 0 : Math.min(8 * k, size.height / 6);
   const copy = {
     width:
@@ -199,6 +224,7 @@ function carrierMarks(
   };
   return [
     carrier,
+    ...counted,
     copyMark(
       art,
       { key: `${key} copy ${fetch.offset}`, ...placing, enters: original },

@@ -56,7 +56,7 @@ export function headMarks(
   const hasControls = needs?.things.includes(thingOf(broker)) === true;
   const controls = hasControls ? place.controls : null;
   const { textX: x } = art.head;
-  const room = width - x - 6 * k;
+  const room = width - x;
   const y = base / 2 - (controls === 'below' ? 17 : 0);
   const name = t().broker(broker);
   const nameLook = { fill: state === 'down' ? 'ink2' : 'ink', weight: 700, room } as const;

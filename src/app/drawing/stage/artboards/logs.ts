@@ -67,7 +67,7 @@ export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content):
     if (record.isUnflushed) marks.push(unflushed(art, place('unflushed'), size));
     // A low record has no room on its edge.
     if (size.height < 2.2 * small) continue;
-    const corner = { x: middle.x - size.width / 2 + 4 * k, y: y - size.height / 2 + 3 * k };
+    const corner = { x: middle.x - size.width / 2 + 3 * k, y: y - size.height / 2 + k };
     if (record.startsEpoch && epoch !== null)
       marks.push(epochStart(art, place('starts', corner), { epoch, radius: small * 0.66 }));
     if (record.sequence !== null)

@@ -72,14 +72,15 @@ export function partitionPicture(
   const wires = wireMarks(content, grid, { cards: cards.boxes, needs, fetchWires: fetches.wires });
   const hasRail = art.request.x !== null;
   // A run leaves out the columns that it never uses.
-  const left = hasRail && !content.producer && !content.consumer ? grid.left - 30 : 0;
+  const isBesideRule = (art.cards?.rule?.x ?? 0) > art.busX;
+  const left = isBesideRule && !content.producer && !content.consumer ? grid.left - 30 : 0;
   const right =
     hasRail && content.controller === null && needs?.things.includes('calls') !== true
       ? grid.right + density.pad + 12 * art.k
       : art.width;
   const usual = art.cards?.rule ?? null;
   const ruleBox =
-    usual && right < art.width && usual.x > 12
+    usual && right < art.width && isBesideRule
       ? { ...usual, width: grid.right + density.pad - usual.x }
       : usual;
   if (art.cards !== null) {

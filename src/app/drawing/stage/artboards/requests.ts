@@ -97,7 +97,7 @@ export function requestMarks(
     const placing = {
       ...poseAt(stop),
       way,
-      opacity: host === undefined && !(isDelivered && record === null) ? 1 : 0,
+      opacity: host === undefined && !(isDelivered && (record === null || stop === 0)) ? 1 : 0,
       scale: isDelivered && record === null ? 0.6 : 1,
       enters: { ...poseAt(isResponse ? last : 0), scale: record === null ? 0.4 : 1 },
     };
@@ -135,7 +135,7 @@ export function requestMarks(
           art,
           {
             key: `${request.key} count`,
-            x: box.x + box.width - (request.card ? 16 : 2),
+            x: Math.min(box.x + box.width - (request.card ? 16 : 2), art.width - 1.4 * art.small),
             y: box.y - art.small * 0.4,
           },
           number,

@@ -37,7 +37,7 @@ export function clientWire(
     const start =
       role === 'producer' ? { x: box.x, y: box.y + box.height / 2 } : { x, y: below - 3 };
     return role === 'producer'
-      ? [start, start, { x: busX, y: start.y }, ...end]
+      ? [start, { x: busX, y: start.y }, { x: busX, y: below + 28 * k }, ...end]
       : [start, { x, y: below }, { x: busX, y: below }, ...end];
   }
   // The first row's wire is straight if the card reaches that far.

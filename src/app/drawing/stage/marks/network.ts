@@ -140,6 +140,10 @@ export interface CarrierProps extends Size {
   readonly isBacking: boolean;
 }
 
+export function fetchWidth({ k, small }: Scale): number {
+  return widthOf(t().fetch, small, 600) + 16 * k;
+}
+
 /** A follower's fetch. One that is too small for its word is blank. */
 export const fetchCarrier = explainedMark<CarrierProps>(
   'fetch',

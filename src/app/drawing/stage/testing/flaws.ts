@@ -15,7 +15,12 @@ function boxOf({ x, y }: Mark, text: Text): Box {
 }
 
 function contains(outer: Box, inner: Box): boolean {
-  return inner.x >= outer.x && inner.y >= outer.y && rightOf(inner) <= rightOf(outer) && bottomOf(inner) <= bottomOf(outer);
+  return (
+    inner.x >= outer.x &&
+    inner.y >= outer.y &&
+    rightOf(inner) <= rightOf(outer) &&
+    bottomOf(inner) <= bottomOf(outer)
+  );
 }
 
 export function flawsOf({ marks, view }: Picture): readonly string[] {
@@ -23,10 +28,20 @@ export function flawsOf({ marks, view }: Picture): readonly string[] {
     .filter(({ opacity }) => opacity !== 0)
     .flatMap((mark) =>
       mark.shapes.flatMap((shape) => {
-        if (shape.kind === 'text') return shape.text === '' ? [] : [{ mark, text: shape, box: boxOf(mark, shape) }];
+        if (shape.kind === 'text')
+          return shape.text === '' ? [] : [{ mark, text: shape, box: boxOf(mark, shape) }];
         if (shape.kind !== 'rect' || shape.fill === undefined || shape.fill === 'shade') return [];
         // The corners are round.
-        return [{ mark, text: null as Text | null, box: grow({ ...shape, x: mark.x + shape.x, y: mark.y + shape.y }, -0.2 * Math.min(shape.radius, shape.height / 2)) }];
+        return [
+          {
+            mark,
+            text: null as Text | null,
+            box: grow(
+              { ...shape, x: mark.x + shape.x, y: mark.y + shape.y },
+              -0.2 * Math.min(shape.radius, shape.height / 2),
+            ),
+          },
+        ];
       }),
     );
   return drawn.flatMap(({ mark, text, box }, at) => {
@@ -34,7 +49,10 @@ export function flawsOf({ marks, view }: Picture): readonly string[] {
     const name = `${mark.key} “${text.text}”`;
     const over = drawn.slice(at + 1).filter((other) => intersects(other.box, grow(box, -0.5)));
     // A copy that has arrived lies exactly on its record.
-    const isReplaced = over.some((other) => other.mark.x === mark.x && other.mark.y === mark.y && other.mark.key.includes('copy'));
+    const isReplaced = over.some(
+      (other) =>
+        other.mark.x === mark.x && other.mark.y === mark.y && other.mark.key.includes('copy'),
+    );
     return [
       ...(box.width > (text.room ?? Infinity) + 0.5 ? [`${name} is too wide`] : []),
       ...(contains(view, box) ? [] : [`${name} is outside the picture`]),
