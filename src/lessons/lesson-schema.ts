@@ -84,7 +84,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     modelId: v.picklist(MODELS.map(({ id }) => id)),
     /** What it is taken from: incidents, recorded runs, proposals. */
     sources: optional(many(source)),
-    /** The internals that its texts mention. The stage shows them even while the other internals are hidden. */
+    /** The internals that its texts mention. With any of them, the stage has the controller's card. `eligibleLeaderReplicas` adds the ELR to that card, and `partitionEpoch` or `brokerEpochs` shows the leader epochs. The Why tab lists the internals of whatever is selected. */
     internals: optional(many(v.picklist(INTERNALS))),
     /** The marks that stay off the stage until a step names them in its subject. */
     withholds: optional(many(v.picklist(WITHHOLDABLE))),

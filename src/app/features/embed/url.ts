@@ -14,7 +14,7 @@ import type { Theme } from '../../ui/theme.svelte';
 
 /** What of the page an embedded page can show, in the order in which it stands. */
 export const PARTS = [
-  /** The cluster, with only those internals that the scenario is about. */
+  /** The picture of the cluster, with its rule card. */
   'stage',
   /** The caption, with Back, Next and the number of the step. It has a step's headline and explanation, or else an event. With `panel`, it has only the headline. */
   'sentence',
@@ -49,7 +49,7 @@ const KNOWN: readonly string[] = [
   'from',
   /** The label of the last step to show. Like `from`, it applies only to the first scenario. */
   'to',
-  /** `1` looks like the audience view, with a large stage and caption that fill the iframe. It has no timeline, panel or last line, and always has the stage, which `parts=stage` shows alone. A Try it keeps the usual layout. */
+  /** `1` looks like the audience view, with a large stage and caption that fill the iframe. It has a thin timeline above its caption, no panel or last line, and always has the stage, which `parts=stage` shows alone. A Try it keeps the usual layout. */
   'projector',
   /** `1` is for a slide deck: a clicker's keys go from step to step, and the embed sends `ends` and `leave`. Without `origin`, any host page receives those two, and may send `next`, `previous`, `first` and `last`. */
   'clicker',
@@ -65,7 +65,7 @@ const KNOWN: readonly string[] = [
   'resize',
   /** The host page's origin, such as `https://school.example`. Only that page exchanges messages with the iframe. Without it, only the messages of `resize` and `clicker` pass. */
   'origin',
-  /** `1` saves position and progress in the browser, and follows the reader's choice of whether to show the internals. */
+  /** `1` saves position and progress in the browser. */
   'store',
 ];
 
