@@ -2,14 +2,15 @@
 import { setImmediate as nextTask } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { contentsOf, stageLayout } from '#app/drawing/layout';
+import { ARTBOARDS } from '#app/drawing/layout';
+import { pictureOf } from '#app/drawing/parts';
 import { scenarios } from '#content/catalogue';
 import { readyMadeTalks } from '#content/talks/talks';
 import { defined } from '#core/testing/defined';
 import { firstSentence } from '#i18n/words';
 import { lessonStepsOf } from '#lessons/check';
 import { isStep, type PlaylistItem } from '#lessons/playlist';
-import { presentationScale, PROJECTOR_STAGE, TRY_STAGE_SHARE } from './layout/audience-view';
+import { presentedArtboard, PROJECTOR_STAGE } from './layout/audience-view';
 import { talk, useTalkClock } from './testing/talk';
 
 const TALKS = readyMadeTalks(() => []);
@@ -39,16 +40,15 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
     const { run, moment, position } = session;
     if (presentation.slide !== null || run === null || moment === null) continue;
     const where = `${run.runId} at ${position}`;
-    const size =
-      run.kind === 'tryIt'
-        ? { width: 691, height: 720 * TRY_STAGE_SHARE, keepsScale: true }
-        : PROJECTOR_STAGE;
-    const layout = stageLayout({
-      ...size,
-      scale: presentationScale(PROJECTOR_STAGE),
-      ...contentsOf(moment.frame, []),
-    });
-    expect(layout.hasCards, where).toBe(true);
+    const hasChart = run.kind === 'tryIt';
+    const { frame: shown } = moment;
+    const { places } = pictureOf(
+      { frame: shown, flights: [], isStop: true },
+      ARTBOARDS[presentedArtboard(PROJECTOR_STAGE, { isSmall: false, hasChart })],
+    );
+    expect(places.cardOf('producer') === undefined, where).toBe(
+      shown.staging.unusedCards.includes('producer'),
+    );
     if (run.kind === 'tryIt') {
       expect(navigation.isGuessing, where).toBe(!wasGuessing);
       expect(presentation.sentence.includes(run.tryIt.result.headline), where).toBe(wasGuessing);

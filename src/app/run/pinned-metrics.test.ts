@@ -28,7 +28,7 @@ test('a pin reaches the frame on screen, its neighbours and a branch, until it i
 
 test('the pins of the sandbox stay out of videos, scenarios and their branches', async () => {
   const session = await sandboxWithPin();
-  expect((await new Moments(session, 8).at(1)).frame.tiles).toEqual([]);
+  expect((await new Moments(session).at(1)).frame.tiles).toEqual([]);
   await session.open({ type: 'openScenario', scenarioId: scenario.id, at: 'crash' });
   expect([session.pinnedMetrics, tilesOf(session)]).toEqual([null, []]);
   await session.branch();

@@ -65,29 +65,32 @@ test('the later of two seeks wins, whatever comes back first', async () => {
   expect(session.moment?.frame.index).toBe(1);
 });
 
-test('a room that changes during a seek leaves a picture', async () => {
+test('a log that is scrolled during a seek leaves a picture', async () => {
   const { session, holding, release } = world();
   await session.start(START);
   for (let i = 0; i < 40; i += 1) await session.perform({ type: 'refreshIsr' });
   await session.seek(10);
   holding.add('frames');
-  const fitted = session.fit(() => 3);
+  session.holdWindow(1);
   await new Promise((done) => setTimeout(done, 5));
   holding.clear();
   await session.seek(session.lastFrame);
   release();
-  await fitted;
+  await new Promise((done) => setTimeout(done, 5));
   expect(session.moment?.frame.index).toBe(session.index);
 });
 
-test('a frame that playback waits for arrives although the stage is resized', async () => {
+test('a frame that playback waits for arrives although the logs are scrolled', async () => {
   const { session } = world();
   await session.start(START);
   for (let i = 0; i < 40; i += 1) await session.perform({ type: 'refreshIsr' });
   await session.seek(0);
-  await session.fit(() => 4);
-  const [frame] = await Promise.all([session.frameAt(session.lastFrame), session.fit(() => 3)]);
-  expect(frame?.index).toBe(session.lastFrame);
+  // This drops the frames that were loaded ahead.
+  session.holdWindow(2);
+  await expect.poll(() => session.moment?.frame.held).not.toBeNull();
+  const frame = session.frameAt(session.lastFrame);
+  session.holdWindow(1);
+  expect((await frame)?.index).toBe(session.lastFrame);
 });
 
 test('a wrong address keeps its explanation and opens the start', async () => {

@@ -1,10 +1,14 @@
 // Nothing on the screen gives an answer away. This asks every built-in question, and reads the cards.
 import { expect, test } from 'vitest';
-import { clusterPictureOf } from '#app/drawing/cluster/layout/testing/pictures';
-import { framesOf, pictureOf } from '#app/drawing/stage/layout/testing/pictures';
+import { clusterContentOf } from '#app/drawing/stage/content/cluster';
+import type { Surroundings } from '#app/drawing/stage/content/content';
+import { contentOf } from '#app/drawing/stage/content/partition';
+import { keyframeAt } from '#app/drawing/stage/motion/keyframe';
+import { framesOf } from '#app/drawing/stage/testing/frames';
 import { scenarios } from '#content/catalogue';
 import { COURSE } from '#content/course/order';
 import { CHAPTER_LESSONS } from '#content/chapter';
+import { STAGE_COLUMNS } from '#core/limits';
 import { defined } from '#core/testing/defined';
 import { sampled } from '#testing/sweep';
 import cards from '#texts/cards';
@@ -28,27 +32,35 @@ async function opened(scenarioId: string) {
   return { run, momentOf };
 }
 
-/** The rows that name an error among the choices, the fate of a record on which the choices differ, or what a read will get. */
+/** What the stage shows at the end of a phase, by default at rest. */
+function shownAt(moment: Moment, phase = moment.frame.transition.phases.length): Surroundings {
+  const keyframe = keyframeAt(moment, phase, false);
+  return moment.frame.cluster ? clusterContentOf(keyframe) : contentOf(keyframe, STAGE_COLUMNS);
+}
+
+/**
+ * The lines that name an error among the choices, the fate of a record on which the choices differ, or what a read will get. Any
+ * verdict on the rule card counts too.
+ */
 function tellingRows(moment: Moment, { about, choices }: QuestionInfo): string[] {
-  const picture = moment.frame.cluster ? clusterPictureOf(moment) : pictureOf(moment);
+  const { producer, consumer, rule } = shownAt(moment);
   const lists = choices.flatMap(({ answer }) => (Array.isArray(answer) ? [answer] : []));
   const disputed = lists.flat().filter((value) => !lists.every((list) => list.includes(value)));
   const errors = choices.flatMap(({ answer }) => /^[A-Z_]+$/.exec(String(answer)) ?? []);
-  return picture.cards
-    .flatMap(({ rows }) => rows.map(({ texts }) => texts.map(({ text }) => text)))
+  // A range or a count can stand for any record.
+  const mayBeDisputed = (chip: string) =>
+    disputed.some((value) => /[–×]/.test(chip) || chip.split(',').includes(String(value)));
+  const lines = [producer, consumer]
+    .flatMap((card) => card?.lines ?? [])
     .filter(
-      ([name = '', ...rest]) =>
-        errors.some((error) =>
-          rest
-            .join('')
-            .replace(/acks=.*/, '')
-            .endsWith(error),
-        ) ||
-        (name.split(' ').some((value) => disputed.includes(value)) &&
-          rest.some((text) => [cards().lost, cards().notOnLeader].includes(text))) ||
-        (about.of === 'readValues' && name === cards().canRead && rest[0] !== '?'),
+      ({ chip, text, error = '' }) =>
+        errors.includes(error) ||
+        (mayBeDisputed(chip) &&
+          [cards().lost, cards().sentAndLost, cards().notOnLeader].includes(text)) ||
+        (about.of === 'readValues' && text === cards().readable && chip !== '?'),
     )
-    .map((row) => row.join(' '));
+    .map(({ chip, text }) => `${chip} ${text}`);
+  return [...lines, ...(rule?.verdict && rule.verdict !== '?' ? [rule.verdict] : [])];
 }
 
 test.each([...lessons, ...sampled(others, 12)])('%s gives no answer away', async (id) => {
@@ -62,11 +74,11 @@ test.each([...lessons, ...sampled(others, 12)])('%s gives no answer away', async
 
 test.each([
   ['unclean-leader-election', 'values', /^b .*lost/],
-  ['min-insync', 'readValues', /^Can read/],
+  ['min-insync', 'readValues', /^\d+ readable/],
 ])('the usual picture of %s would answer its question on %s', async (id, about, row) => {
   const { run, momentOf } = await opened(id);
   const question = defined(run.questions.find((each) => each.about.of === about));
-  expect(tellingRows(momentOf(question), question)).toEqual([expect.stringMatching(row)]);
+  expect(tellingRows(momentOf(question), question)).toContainEqual(expect.stringMatching(row));
 });
 
 test('on the way to a question, no moving picture announces the loss that it asks about', async () => {
@@ -79,7 +91,9 @@ test('on the way to a question, no moving picture announces the loss that it ask
         questions,
         null,
       );
-      return JSON.stringify(pictureOf(moment).cards).includes('lost');
+      return frame.transition.phases.some((_, phase) =>
+        /\blost\b/.test(JSON.stringify(shownAt(moment, phase))),
+      );
     }).length;
   expect(lossesWith(run.questions)).toBe(0);
   expect(lossesWith(run.questions.slice(0, 1))).toBeGreaterThan(0);
@@ -90,7 +104,7 @@ test('an error leaves the stage only under a question that offers it', async () 
   const question = defined(run.questions[1]);
   const showsError = (choices: QuestionInfo['choices']) =>
     JSON.stringify(
-      pictureOf(beforeAnswers(momentOf(question), run.questions, { ...question, choices })),
+      shownAt(beforeAnswers(momentOf(question), run.questions, { ...question, choices })),
     ).includes('FENCED_');
   expect(showsError(question.choices)).toBe(false);
   expect(showsError(question.choices.slice(0, 1))).toBe(true);

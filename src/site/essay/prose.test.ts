@@ -1,7 +1,8 @@
 import english from 'virtual:essay';
 import chinese from 'virtual:essay.zh';
 import { expect, test } from 'vitest';
-import { brokerNotes } from '#app/features/essay/broker-notes';
+import { headOf } from '#app/drawing/stage/content/status';
+import { brokerFacts } from '#app/features/essay/broker-facts';
 import { readFigure } from '#app/features/essay/figure-words';
 import { plainText, type Block, type Document } from '#app/ui/documents/document';
 import { NINE_DAYS } from '#content/essay/bad-days';
@@ -121,7 +122,7 @@ const STATEMENTS = [
     'election clean',
     'nobody can write until',
     '✓ Kept',
-    /^(?!.*3: Isolated).*1: Isolated 2: Isolated.*Nobody may lead.*repaired.*Broker 2 becomes/,
+    /^(?!.*3: Cut off).*1: Cut off.*2: Cut off.*Nobody may lead.*repaired.*Broker 2 becomes/,
   ],
   [
     'list leader',
@@ -219,7 +220,10 @@ test.each(STATEMENTS)('%s: “%s”', async (choice, words, outcome, course) => 
         ({ text }) =>
           `${Math.round((frame.view.nowMs - (ordered?.view.nowMs ?? NaN)) / 1_000)} s: ${text}`,
       ),
-    ...brokerNotes(story)(frame).map(({ brokerId, wordings }) => `${brokerId}: ${wordings.join()}`),
+    ...brokerFacts(story)(frame).map(({ broker, text }) => `${broker}: ${text}`),
+    ...frame.view.brokers
+      .filter((broker) => headOf(frame, broker).status.text === 'Cut off')
+      .map(({ brokerId }) => `${brokerId}: Cut off`),
   ]);
   expect(prose).toContain(words);
   expect(outcomeText(story.outcome)).toBe(outcome);

@@ -68,13 +68,6 @@ describe('the comparisons of the KIP page', () => {
     ]);
     expect(instants.every(({ durationMs }) => durationMs > 0)).toBe(true);
   });
-
-  test('show the internals of their scenario', async () => {
-    const { internals, kip } = await open({ kind: 'kips', id: 'eligible-leader-replicas' });
-    const scenario = await scenarioLoaders.get(kip?.scenarioId ?? '')?.();
-    expect(internals).not.toEqual([]);
-    expect(internals).toEqual(scenario?.internals);
-  });
 });
 
 describe('MiniKafka and Kafka', () => {

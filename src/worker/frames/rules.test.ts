@@ -201,6 +201,9 @@ function agrees(rule: Rule, { event, before, after }: Frame): boolean {
       return 'exception' in event && event.exception === verdict.error;
     case 'acknowledges':
       return event.type.endsWith('Acknowledged') && allMet;
+    // Only the stage decides this, for a request that is being checked.
+    case 'accepts':
+      return false;
     case 'retries':
       return event.type === 'RecordRetried' && allMet;
     case 'resetsPosition':

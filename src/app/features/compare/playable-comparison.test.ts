@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { scenarios } from '#content/catalogue';
+import { windowOf } from '../../drawing/stage/content/logs';
 import { CAPTION_MS } from '../../run/pacing';
 import { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
@@ -85,13 +86,12 @@ test('an instant in the URL ends playback, unless playback has put it there', as
 });
 
 test('Play stops at the first instant that cannot be loaded, also with reduced motion', async () => {
-  const { session, comparison, player } = await open({ reducedMotion: true });
+  const { session, comparison, player, first } = await open({ reducedMotion: true });
   const failure = { kind: 'bug', field: null, reason: 'It broke.', advice: '' } as const;
   vi.spyOn(session, 'request').mockRejectedValue(new RejectedRequest(failure));
   player.toggle();
-  // Another width needs other frames than those that are loaded.
-  comparison.fit(5);
-  await pass(PAINT_MS);
+  await vi.runAllTimersAsync();
+  expect(player.position).toBeLessThan(first);
   expect(comparison.problem).toBe('It broke.');
   expect(player.playing).toBe(false);
 });
@@ -120,7 +120,6 @@ test('a difference between two logs brings its offset back onto both stages', as
   const { comparison, player } = await open({
     source: { run: 'min-insync', changes: { acks: 'all' } },
   });
-  comparison.fit(2);
   const named = (comparison.info?.differences ?? []).flatMap(({ at, differences: [first] }) =>
     first.kind === 'log' ? [{ at, offset: first.offset }] : [],
   );
@@ -129,7 +128,7 @@ test('a difference between two logs brings its offset back onto both stages', as
     player.seek(at);
     await pass(0);
     for (const { frame } of comparison.moment?.sides ?? []) {
-      expect(frame.windowFrom).toBeLessThanOrEqual(offset);
+      expect(windowOf(frame, 2).first).toBeLessThanOrEqual(offset);
       const end = Math.max(...frame.view.brokers.map(({ log }) => log.endOffset));
       if (end - offset >= 2) scrolledBack.push(at);
     }

@@ -121,8 +121,8 @@ describe.each(COURSE)('the challenge of %s', (id) => {
       effect && 'command' in effect ? (controlOf(effect.command) ?? []) : [],
     );
     expect(shown.filter(({ kind }) => !kinds.includes(kind))).toEqual([]);
-    const needs = controlNeeds(user.track.end.view, kinds, { size: 30, isHigh: false });
-    expect(needs.producer).toBe(user.linesOf('producer').length);
+    const needs = controlNeeds(user.track.end.view, kinds, false);
+    expect(needs.producerLines).toBe(user.linesOf('producer').length);
   });
 });
 

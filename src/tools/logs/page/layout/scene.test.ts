@@ -6,48 +6,49 @@ import { readEvidence } from '../../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../../testing/sample-files';
 import { at, leads, updated } from '../../testing/short-states';
 import { sampled } from '#testing/sweep';
-import { overlapArea, textBox } from '#app/drawing/stage/layout/labels';
-import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './scene';
+import { flawsOf } from '#app/drawing/stage/testing/flaws';
+import { incidentArtboard, sceneOf, type Scene } from './scene';
 import { tracksOf } from '../timeline/tracks';
 
 function draw(input: Parameters<typeof readEvidence>[0], phone = false) {
   const evidence = readEvidence(input);
   return evidence.partitions.map((partition) => {
     const brokers = brokersOf(partition);
-    const size = phone
-      ? { width: 390, height: leastStageHeight(brokers.length, true) }
-      : { width: 915, height: 440 };
-    const layout = incidentLayout({ ...size, brokers, phone });
+    const art = incidentArtboard(brokers.length, phone);
     const { events } = explainPartition(partition, evidence);
     return {
-      layout,
       events,
       brokers,
-      scenes: events.map((event) => sceneOf(event, layout)),
+      scenes: events.map((event) => sceneOf(event, brokers, art)),
     };
   });
 }
 
+function wordsOf({ marks }: Scene): string[] {
+  return marks.flatMap(({ shapes }) =>
+    shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : [])),
+  );
+}
+
 test('what a line does not give is drawn as unknown', () => {
-  const { layout, scenes, events, brokers } = defined(
+  const { scenes, events, brokers } = defined(
     draw(
       '[Partition t-0 broker=1001] t-0 starts at Leader Epoch 4 from offset 90. Previous Leader Epoch was: 3',
     )[0],
   );
   const scene = defined(scenes[0]);
-  const { situation } = defined(events[0]);
-  expect(scene.still.labels.map(({ lines }) => lines[0]?.text)).toEqual([
-    'In-sync replicas (ISR): unknown',
-    'min.insync.replicas unknown',
-  ]);
-  expect(
-    movingScene(scene, { from: situation, to: situation, progress: 1, layout }).enclosure,
-  ).toBe('');
-  expect(scene.still.lanes.flatMap(({ cells }) => cells)).toEqual([]);
-  expect(scene.bars).toMatchObject([
-    { broker: 1001, committed: null, texts: [{ text: 'Log end offset 90' }] },
-  ]);
-  expect(scene.watermarks).toEqual([]);
+  expect(wordsOf(scene)).toEqual(
+    expect.arrayContaining([
+      'In-sync replicas (ISR): unknown',
+      'min.insync.replicas unknown',
+      'Log end offset 90',
+    ]),
+  );
+  expect(scene.enclosures).toEqual([]);
+  expect(scene.marks.filter(({ name }) => /committed|flag|tick/.test(name))).toEqual([]);
+  const [log, committed] = defined(scene.marks.find(({ key }) => key === 'offsets 1001')).shapes;
+  expect(log).not.toMatchObject({ width: 0 });
+  expect(committed).toMatchObject({ width: 0 });
   expect(tracksOf(events, { brokers, width: 900, touch: false }).bands[0]?.[0]?.label).toBe(
     'leader, epoch 4',
   );
@@ -83,20 +84,7 @@ test('the timeline shows fencing, and a gap as unknown', () => {
 
 test.each(sampled(SAMPLE_NAMES, 4))('no words cover each other in %s', (name) => {
   for (const { scenes } of [false, true].flatMap((phone) => draw(filesOfSample(name), phone))) {
-    for (const { still, bars, watermarks, description } of scenes) {
-      const boxes = [
-        ...still.labels.map(({ box }) => box),
-        ...watermarks.flatMap(({ flag }) => flag?.box ?? []),
-        ...[
-          ...still.lanes.flatMap(({ head, elsewhere }) => [...head.texts, elsewhere ?? []].flat()),
-          ...bars.flatMap(({ texts }) => texts),
-        ].map(textBox),
-      ];
-      const covered = boxes.filter((box, index) =>
-        boxes.slice(index + 1).some((other) => overlapArea(box, other) > 4),
-      );
-      expect(covered, description).toEqual([]);
-    }
+    for (const scene of scenes) expect(flawsOf(scene), scene.description).toEqual([]);
   }
 });
 
@@ -107,9 +95,9 @@ test('the brokers of a deleted topic and of its successor are not out of sync in
     at(30, leads(3, 0, 0, '3')),
   ];
   const { scenes, events, brokers } = defined(draw(`${lines.join('\n')}\n`)[0]);
-  expect(scenes.map(({ still }) => still.lanes[1]?.description.split(', ')[1])).toEqual([
+  expect(scenes.map(({ description }) => /Broker 2, ([^,.]+)/.exec(description)?.[1])).toEqual([
     'Follower',
-    'No replica.',
+    'No replica',
     'Role unknown',
   ]);
   const { bands } = tracksOf(events, { brokers, width: 900, touch: false });
