@@ -5,7 +5,7 @@ test('runs that never differ say so', async () => {
   await open('#/kips/paused-leader');
   await expectText('difference', 'The runs have the same leaders');
   await expectAbsent('timeline-difference');
-  await expectText((await find('compared')).querySelector('svg.stage') ?? 'a stage', 'then lost');
+  await expectText((await find('compared')).querySelector('svg.stage') ?? 'a stage', 'acked, lost');
 });
 
 test('an unknown comparison in the URL is explained', async () => {

@@ -58,7 +58,7 @@ test('a loss is announced only after the question about it, whose verdict leads 
   await next();
   await click(button('a, b', 'caption'));
   await find('guess-verdict');
-  await expectText('stage', 'then lost');
+  await expectText('stage', 'acked, lost');
   await find('caption-alert');
   await button(/^Try it/, 'step-buttons');
 });

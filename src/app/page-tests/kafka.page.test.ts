@@ -9,6 +9,7 @@ import {
   click,
   command,
   commandForm,
+  drawn,
   expectAbsent,
   expectSentence,
   expectText,
@@ -267,27 +268,27 @@ test('isolating a broker is one step and one undo, and its links have menus', as
 
 test('the producer sends a record from its menu, and the message can be dropped', async () => {
   await newSandbox();
-  await act('producer-card');
+  await act('producer');
   await expectText('action-preview', 'The write is acknowledged.');
   await click(menuItem('Produce “x” with acks=all'));
   await press('End');
-  await choose('flight', 'Drop');
+  await choose('message', 'Drop');
   await expectSentence('lost');
 });
 
 test('a reassignment is picked in the controller’s menu, shown on the stage and cancelled @full', async () => {
   await newSandbox();
-  await choose('controller-card', 'Reassign replicas…');
+  await choose('controller', 'Reassign replicas…');
   await expectText('replica-moves', 'No replica is added or removed.');
   await click(byRole('checkbox', 'Broker 1'));
   await expectText('replica-moves', 'Removing: broker 1.');
   await expectText(document.body, 'The partition ends up on brokers 2 and 3.');
   await click(button('Run'));
   await runUntil('settled');
-  await expectText('broker-1', 'No replica');
+  await button(/^Broker 1,.*no replica/i, 'stage');
 
   await choose('broker-1', 'Pause (long GC)');
-  await choose('controller-card', 'Reassign replicas…');
+  await choose('controller', 'Reassign replicas…');
   await click(byRole('checkbox', 'Broker 2'));
   await click(byRole('checkbox', 'Broker 3'));
   await expectText('replica-moves', 'Pick at least one broker.');
@@ -299,11 +300,11 @@ test('a reassignment is picked in the controller’s menu, shown on the stage an
   await command('advance clock', { Milliseconds: '100' });
   await button(/^Broker 1,.*being added/, 'stage');
   await button(/^Broker 3,.*being removed/, 'stage');
-  await choose('controller-card', 'Reassign replicas…');
+  await choose('controller', 'Reassign replicas…');
   await click(button('Cancel the reassignment'));
   await command('advance clock', { Milliseconds: '100' });
-  await expectAbsent('reassignment');
-  await act('controller-card');
+  expect(within(await find('stage')).queryByLabelText(/being (added|removed)/)).toBeNull();
+  await act('controller');
   expect(await menuItem('Cancel the reassignment')).toHaveAttribute('aria-disabled', 'true');
 });
 
@@ -324,25 +325,34 @@ test('failing the larger of two zones by keyboard loses the quorum @full', async
   await pressOn(button('Change'), 'Enter');
   await pressOn(menuItem('No zones'), 'Enter');
   await pressOn(menuItem(/^2 zones, controllers on the brokers/), 'Enter');
-  await expectText('controller-card', '3 of 3 voters up');
+  await expectText('stage', '3 of 3 voters up');
   await act('broker-3');
   await pressOn(menuItem(/^Zone east/), 'Enter');
   await pressOn(menuItem(/^Fail the whole zone/), 'Enter');
-  await expectText('controller-card', 'No quorum');
-  await expectText('controller-card', '1 of 3 voters up');
+  await expectText('stage', 'No quorum');
+  await expectText('stage', '1 of 3 voters up');
   await expectText('fault-bar', 'Fail zone east');
   expect(within(await find('timeline-area')).queryByText(/^Crash broker/)).toBeNull();
 });
 
-test('the records of a crashed broker are neither solid nor hatched, also when they are the subject', async () => {
-  await open('#/kafka/unclean-leader-election/reused');
-  const stage = await find('stage');
+test('lost records are marked on a broker that is down too, and the producer counts them all beside its acks', async () => {
+  await newSandbox();
+  await choose('broker-1', 'Isolate from the cluster');
+  for (const value of ['a', 'b', 'c', 'd']) await command('produce', { Records: value, acks: '1' });
+  await command('advance clock', { Milliseconds: '100' });
   const looksOn = (broker: number) =>
-    [...stage.querySelectorAll(`[data-testid="record"][aria-label*="broker ${broker}"] > g`)].map(
-      ({ classList }) => ['solid', 'hatched', 'stored'].find((look) => classList.contains(look)),
-    );
-  expect(looksOn(1)).toEqual(['stored', 'stored']);
-  expect(looksOn(3)).toEqual(['hatched', 'hatched']);
+    drawn('record ')
+      .filter((mark) => mark.getAttribute('data-key')?.endsWith(` ${broker}`))
+      .map((mark) => mark.getAttribute('data-mark'));
+  expect(looksOn(1)).toEqual(Array(4).fill('uncommitted'));
+  await command('crash', { Process: '1' });
+  await runUntil('leaderChange');
+  await command('advance clock', { Milliseconds: '100' });
+  await button(/^Broker 1, crashed/, 'stage');
+  expect(looksOn(1)).toEqual(Array(4).fill('lost'));
+  const card = drawn('producer ').map(textOf).join(' ');
+  expect(card).toMatch(/a–d\s*acked, lost/);
+  expect(card).toContain('acks=1');
 });
 
 test('retention moves LogStartOffset, as the metric’s description says', async () => {

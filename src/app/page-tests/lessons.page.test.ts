@@ -13,7 +13,6 @@ import {
   lastFrame,
   link,
   load,
-  more,
   open,
   openLearn,
   press,
@@ -164,14 +163,6 @@ test('a lesson ends with a takeaway and a challenge, and leads to the next lesso
   await expectText('title', 'Log truncation');
 });
 
-test('the detail level stays as the user left it @full', async () => {
-  await open(`${LESSON}/38`);
-  expect(textOf(await find('stage'))).not.toContain('(ELR)');
-  await more('Show the internals');
-  await reload();
-  await expectText('stage', '(ELR)');
-});
-
 test('a lost record announces itself, and nothing says that all invariants hold', async () => {
   await open('#/kafka/leader-crash/0');
   await expectAbsent('caption-alert');
@@ -197,12 +188,11 @@ test('a lost record’s notice opens its debrief, which finds the causes', async
   expect((await find('debrief')).querySelector('details')).not.toHaveAttribute('open');
 });
 
-test('only in Internals, a violated invariant leads to its frame', async () => {
+test('a violated invariant leads to its frame', async () => {
   await open('#/minikafka/acked-and-lost');
   await press('End');
   await expectAbsent('invariant-alert');
-  await more('Show the internals');
-  await click(button(/invariants? violated/, 'inspector'));
+  await tab('Invariants');
   await expectText('invariants', /MiniKafka is a simplified model.*have been lost/);
   const violation = await button(/^Go to frame/, 'inspector');
   const at = Number(/\d+/.exec(textOf(violation))?.[0]);

@@ -79,7 +79,7 @@ test('a challenge is solved only by the learner’s own attempt', async () => {
   await press('End');
   for (const name of [/^Try it/, /^Next/, /^Try the challenge/]) await choose(name);
   await act('broker-2', /^Pause/);
-  await act('producer-card', /acks=all$/);
+  await act('producer', /acks=all$/);
   await choose(/^Run the clock/);
   await reload();
   await act('broker-2', /^Resume/);

@@ -66,7 +66,6 @@ test('each run has its own element ids and refers only to those', async () => {
   const ids = [...document.querySelectorAll('[id]')].map(({ id }) => id);
   expect(ids).toEqual([...new Set(ids)]);
   for (const run of runs) {
-    // At frame 2 the first record is not committed yet, so its cell refers to a hatch pattern.
     await stepTo(run, 2);
     const html = run.innerHTML;
     const references = [...html.matchAll(/(?:url\(#|aria-(?:controls|\w+by)=")([^")]+)/g)];

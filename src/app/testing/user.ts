@@ -164,6 +164,11 @@ export async function openLearn(): Promise<HTMLElement> {
   return await find('library');
 }
 
+/** The marks that the stage draws, of those whose key begins with these words. */
+export function drawn(key: string): Element[] {
+  return [...document.querySelectorAll(`svg.stage [data-key^="${key}"]`)];
+}
+
 /** Opens the menu of a mark on the stage, and chooses an item and then those of its submenus. */
 export async function act(mark: Part, ...items: readonly Name[]): Promise<void> {
   await pressOn(mark, 'Enter');

@@ -33,7 +33,7 @@ test.each([
 });
 
 test('the type grows with the projector', () => {
-  expect(14 * presentationScale({ width: 3840, height: 1560 })).toBeCloseTo(60);
+  expect(14 * presentationScale({ width: 3840, height: 1620 })).toBeCloseTo(60);
 });
 
 test.each([

@@ -134,7 +134,7 @@ test('homework goes from a teacher to a student and back', async () => {
   await click(button('Begin'));
   await open(attempt);
   await find('conclusion');
-  await act('producer-card', /acks=all$/);
+  await act('producer', /acks=all$/);
   await click(button(/^Run the clock/));
   await act('broker-2', /^Resume/);
   await click(button(/^Run the clock/));
@@ -279,7 +279,7 @@ describe('with two names', () => {
     await click(button('How a record gets committed'));
     await find('homework-banner');
     await act('broker-2', /^Pause/);
-    await act('producer-card', /acks=all$/);
+    await act('producer', /acks=all$/);
     await click(button(/^Run the clock/));
   }
 

@@ -158,13 +158,13 @@ test('a deleted topic and its successor are drawn and reproduced apart', async (
   await read(`${lines.join('\n')}\n2025-03-04 11:00:00\n${described('1,2,3')}`);
   await find('findings');
   await press('End');
-  await expectText('min-isr', 'min.insync.replicas = 2');
+  await expectText('stage', 'min.insync.replicas = 2');
   await press('ArrowLeft');
   await expectText('caption', 'The topic is deleted.');
   await expectText('stage', 'No replica');
   expect(textOf(await find('stage'))).not.toContain('unknown');
   await press('ArrowLeft');
-  await expectText('min-isr', 'min.insync.replicas unknown');
+  await expectText('stage', 'min.insync.replicas unknown');
 
   await click(button('Reproduce in the sandbox'));
   await expectText('reproduction-notice', 'passes through both states');

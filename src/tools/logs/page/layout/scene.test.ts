@@ -39,9 +39,9 @@ test('what a line does not give is drawn as unknown', () => {
   const scene = defined(scenes[0]);
   expect(wordsOf(scene)).toEqual(
     expect.arrayContaining([
-      'In-sync replicas (ISR): unknown',
+      'ISR: unknown',
       'min.insync.replicas unknown',
-      'Log end offset 90',
+      'Ends at 90',
     ]),
   );
   expect(scene.enclosures).toEqual([]);

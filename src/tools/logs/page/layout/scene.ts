@@ -25,11 +25,13 @@ export function incidentArtboard(brokers: number, phone: boolean): Artboard {
   const rule = cards?.rule ? { ...cards.rule, y } : null;
   // The lines print no follower's position, so a leader's bars get next to no room.
   const density = { ...densities[0], bar: 1 };
+  // A status such as “Unclean election” is longer than any in a run.
+  const trackX = art.track.x + 28 * k;
   return {
     ...art,
     rows,
     height: y + (rule?.height ?? 0) + 4,
-    track: { ...art.track, width: art.gutter.epochX - art.track.x - 30 * k },
+    track: { ...art.track, x: trackX, width: art.gutter.epochX - trackX - 30 * k },
     cards: cards && { ...cards, rule, controller: { ...cards.controller, y: 0 } },
     densities: [density, density, density],
   };
