@@ -1,3 +1,10 @@
+<script module lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+
+  const touch = new MediaQuery('(pointer: coarse), (max-width: 600px)');
+  const FINGER_PX = 44;
+</script>
+
 <script lang="ts">
   import { chosen } from '#i18n/texts';
   import { motionOf, phaseOf } from '../../run/motion';
@@ -72,6 +79,8 @@
     <Targets
       {marks}
       stageId={id}
+      partition={frame.cluster === undefined ? frame.partition : undefined}
+      finger={touch.current ? FINGER_PX / scale : undefined}
       {...handlers}
       onlink={needs?.hasLinks === true ? controls?.onlink : undefined}
     />

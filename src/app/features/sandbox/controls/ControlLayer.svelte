@@ -117,7 +117,8 @@
   }
 
   function closeIfOutside({ target }: MouseEvent): void {
-    const isOwn = target instanceof Element && target.closest('.controls, svg [role=button]');
+    const isOwn =
+      target instanceof Element && target.closest('.controls, svg [role=button], [data-near]');
     if (!isOwn) controls.opened = null;
   }
 
