@@ -35,10 +35,8 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
   ] as const) {
     await simulator.open(place);
     for (const tab of tabs) {
-      if (tab === 'Invariants') await simulator.showDetail('Internals');
       await simulator.tab(tab);
       expect(await violationsInBothThemes(page, INSPECTOR), tab).toEqual([]);
-      if (tab === 'Invariants') await simulator.showDetail('Basic');
     }
   }
   await simulator.open('#/kafka/preferred-election-loses-record/20');
@@ -46,8 +44,7 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
   await simulator.open('#/kafka/one-crash-many-partitions/34');
   expect(await violationsInBothThemes(page, STAGE), 'the cluster view').toEqual([]);
   await simulator.open('#/kafka/leader-crash/20');
-  await simulator.showDetail('Internals');
-  expect(await violationsInBothThemes(page, STAGE), 'Internals').toEqual([]);
+  expect(await violationsInBothThemes(page, STAGE), 'messages in flight').toEqual([]);
   await simulator.more('Keyboard shortcuts');
   await expect(page.getByTestId('marks')).toBeVisible();
   expect(await violationsInBothThemes(page, DIALOG), 'keys and legend').toEqual([]);
@@ -145,7 +142,7 @@ test('animation changes neither what is announced nor what is shown', async ({ s
     await expect(spoken).toContainText('Frame 1. Broker 1 appends “one”');
   });
 
-  await test.step('reduced motion shows the same frames, with trails instead of transitions', async () => {
+  await test.step('reduced motion shows the same frames, without transitions', async () => {
     await simulator.open(`${EXPERIMENT}/6`);
     const moved = await simulator.stageContents();
     await setAnimation(simulator.page, false);
@@ -153,9 +150,7 @@ test('animation changes neither what is announced nor what is shown', async ({ s
     await simulator.page.keyboard.press('ArrowRight');
     await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '6');
     await simulator.idle();
-    const still = await simulator.stageContents();
-    expect(still.filter((node) => !node.includes('data-testid=trail'))).toEqual(moved);
-    expect(still.length).toBeGreaterThan(moved.length);
+    expect(await simulator.stageContents()).toEqual(moved);
   });
 });
 
@@ -192,7 +187,10 @@ test('small screens cut nothing off, and their targets are large enough', async 
       await simulator.open(place);
       const marks = await simulator.stage.getByRole('button').evaluateAll((found) =>
         found.map((mark) => {
-          const touch = [...mark.querySelectorAll('rect')];
+          const near = [...document.querySelectorAll('[data-near]')].filter(
+            (area) => area.getAttribute('data-near') === mark.querySelector('title')?.textContent,
+          );
+          const touch = [...mark.querySelectorAll('rect'), ...near];
           const sizes = touch.map((rect) => rect.getBoundingClientRect());
           return {
             name: mark.getAttribute('aria-label') ?? '',
@@ -201,14 +199,13 @@ test('small screens cut nothing off, and their targets are large enough', async 
         }),
       );
       expect(marks.length).toBeGreaterThan(5);
-      // The touch target of a message is limited by the space between its neighbours.
-      const small = marks.filter(({ name, size }) => size < 43.9 && !/ from broker/.test(name));
+      const small = marks.filter(({ size }) => size < 43.9);
       expect(small).toEqual([]);
     }
     // Click just above the high watermark's flag.
     const flag = simulator.stage.getByRole('button', { name: /^High watermark/ });
     const box = await flag.boundingBox();
-    await simulator.page.mouse.click((box?.x ?? 0) + 22, (box?.y ?? 0) + 18);
+    await simulator.page.mouse.click((box?.x ?? 0) + 22, (box?.y ?? 0) - 5);
     await expect(flag).toHaveAttribute('aria-pressed', 'true');
   });
 });
@@ -231,8 +228,9 @@ test('forced colours keep the page usable', async ({ simulator, page }) => {
     expect(underlines).toEqual(['0px', '2px', '0px', '0px']);
     // No line is seen through a label: its fill is opaque.
     await simulator.open('#/kafka/slow-follower/20');
-    const fills = await simulator.stage
-      .locator('rect[fill="var(--accent)"]')
+    const fills = await simulator
+      .marks('tag')
+      .locator('rect')
       .evaluateAll((rects) => rects.map((rect) => getComputedStyle(rect).fill));
     expect(fills.length).toBeGreaterThan(0);
     expect(fills.filter((fill) => /rgba|\/ 0/.test(fill))).toEqual([]);

@@ -15,8 +15,8 @@ const CITED = [
   'https://kafka.apache.org/',
   'https://cwiki.apache.org/confluence/display/KAFKA/KIP-',
 ];
-/** A hollow hexagon in the colour of an epoch. */
-const EPOCH_ON_RECORD = /z" fill="var\(--card\)" stroke="var\(--e\d\)"/;
+/** A hexagon in the colour of an epoch, on the disc that sets it off from its record. */
+const EPOCH_ON_RECORD = /fill="var\(--card\)"\/><path [^>]*fill="var\(--e\d\)"/;
 
 const fileAt = (path: string) => readFileSync(`dist/${path.replace(/(^|\/)$/, '$1index.html')}`);
 const allOf = (html: string, pattern: RegExp) =>

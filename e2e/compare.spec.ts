@@ -55,7 +55,7 @@ test('two runs are compared, played and shown on a phone @rest', async ({ simula
       /Broker 3 truncates its log/,
       /Broker 3 starts following broker 2/,
     ]);
-    await expect(sides.first().locator('svg.stage')).toContainText('Truncated');
+    await expect(sides.first().locator('[data-key="head 3"]')).toContainText('Truncates');
     await expect(marks).toHaveCount(2);
 
     await simulator.press('ArrowLeft');

@@ -5,10 +5,13 @@ import { expect, test } from './simulator-page';
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
 
-test('each control takes one click, and a slip is one Undo away', async ({ simulator, page }) => {
+test('each control takes one click, and a slip is one Undo away @rest', async ({
+  simulator,
+  page,
+}) => {
   await simulator.open('#/sandbox');
   await button(page, 'Crash broker 2').click();
-  await expect(page.getByTestId('broker-2')).toContainText('Crashed');
+  await expect(simulator.drawn('head 2')).toContainText('Crashed');
   await button(page, /^Undo: /).click();
   await expect(button(page, 'Crash broker 2')).toBeVisible();
 
@@ -20,7 +23,7 @@ test('each control takes one click, and a slip is one Undo away', async ({ simul
   await expect(page.getByRole('group', { name: 'the rate of writes' })).toHaveText('only Send');
 });
 
-test('a wire is disconnected and restored by a click or a key, and has its menu', async ({
+test('a wire is disconnected and restored by a click or a key, and has its menu @rest', async ({
   simulator,
   page,
 }) => {
@@ -31,7 +34,7 @@ test('a wire is disconnected and restored by a click or a key, and has its menu'
   await page.keyboard.press('Enter');
   await expect(restore).toBeHidden();
 
-  const wire = page.locator('[data-control="link 2 controller"] .sign');
+  const wire = page.locator('[data-control="link 2 controller"] > rect');
   await wire.click();
   await expect(page.getByTestId('link-cut')).toHaveCount(1);
   await wire.click({ button: 'right' });
@@ -41,7 +44,7 @@ test('a wire is disconnected and restored by a click or a key, and has its menu'
 
 test('a double click or a key that repeats toggles a control once', async ({ simulator, page }) => {
   await simulator.open('#/sandbox');
-  await page.locator('[data-control="link 2 controller"] .sign').dblclick();
+  await page.locator('[data-control="link 2 controller"] > rect').dblclick();
   await simulator.idle();
   await expect(page.getByTestId('link-cut')).toHaveCount(1);
   for (const name of [/^Reconnect /, 'Crash broker 3']) {
@@ -119,7 +122,7 @@ test('Sandbox continues the last run, and My runs and New are there', async ({
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a tap shows a thing’s controls, each large enough for a finger', async ({
+  test('a tap shows a thing’s controls, each large enough for a finger @rest', async ({
     simulator,
     page,
     browserName,
@@ -129,8 +132,8 @@ test.describe('on a phone', () => {
     await simulator.open('#/sandbox');
     const shown = page.getByTestId('controls').getByRole('button');
     await expect(shown).toHaveCount(0);
-    for (const thing of ['producer-card', 'isr', 'controller-card', 'broker-2']) {
-      await page.getByTestId(thing)[tap]({ position: { x: 30, y: thing === 'isr' ? 35 : 15 } });
+    for (const thing of ['producer', 'isr', 'controller', 'broker-2']) {
+      await page.getByTestId(thing)[tap]({ position: { x: 30, y: 15 } });
       await expect(shown.first()).toBeFocused();
       const boxes = await shown.evaluateAll((all) =>
         all.map((each) => each.getBoundingClientRect().toJSON() as DOMRect),
@@ -145,7 +148,7 @@ test.describe('on a phone', () => {
     }
     expect(await violationsInBothThemes(page)).toEqual([]);
     await button(page, 'Crash broker 2')[tap]();
-    await expect(page.getByTestId('broker-2')).toContainText('Crashed');
+    await expect(simulator.drawn('head 2')).toContainText('Crashed');
     await expect(shown).toHaveCount(0);
   });
 });

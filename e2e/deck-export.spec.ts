@@ -108,7 +108,7 @@ test('a talk becomes slides with titles, notes, and a clip that starts by itself
   expect(await (await input.getPrimaryVideoTrack())?.getCodec()).toBe('avc');
   const [ms] = matches(step, /<p:cTn id="6" dur="(\d+)"/g);
   expect(await input.computeDuration()).toBeCloseTo(Number(ms) / 1_000, 1);
-  expect(PNG.sync.read(poster)).toMatchObject({ width: 1920, height: 780 });
+  expect(PNG.sync.read(poster)).toMatchObject({ width: 1920, height: 810 });
   // PowerPoint repairs a file that lists a part which it lacks.
   const listed = matches(read('[Content_Types].xml'), /PartName="\/([^"]*)/g);
   expect(Object.keys(parts)).toEqual(expect.arrayContaining(listed));

@@ -31,11 +31,15 @@ test('the reader chooses before being told, and can play and scrub a wrong answe
   await expect(line).toHaveText('The shop sends order “d”.');
   await expect(figure.getByTestId('outcomes')).toHaveText('');
   await expect(answer).toHaveCSS('filter', /blur/);
-  await expect(figure.getByTestId('controller-card')).toHaveCount(0);
+  await expect(figure.locator('[data-key="controller card"]')).toHaveCount(0);
 
   await figure.getByRole('slider').press('End');
   await expect(figure.getByTestId('outcomes')).toHaveText('✗ Order lost');
-  await expect(figure.getByTestId('lost-order')).toHaveText('✗d');
+  await expect(figure.getByTestId('lost-order')).toHaveText('d');
+  await expect(figure.getByTestId('lost-order').locator('[stroke-dasharray]')).toHaveAttribute(
+    'stroke',
+    /--bad/,
+  );
   await expect(answer).toHaveCSS('filter', 'none');
   await figure.getByRole('slider').press('ArrowLeft');
   await expect(line).toHaveText('Broker 1 deletes “d” to match the leader.');
@@ -79,7 +83,7 @@ test('part one’s workbench has five decisions and six days, and leaves the oth
   const first = await liveFigure(page, 'part-one');
   await expect(first.getByRole('group')).toHaveCount(5);
   await expect(first.getByTestId('score')).toHaveText('6 of 6 survived');
-  await expect(first.getByTestId('controller-card')).toHaveCount(0);
+  await expect(first.locator('[data-key="controller card"]')).toHaveCount(0);
   await first.getByLabel('anyone').check();
   await expect(first.locator('[aria-current="true"]')).toHaveText(/A stale broker.*Order lost/s);
   await first.getByLabel('the leader', { exact: true }).check();

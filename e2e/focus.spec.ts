@@ -91,7 +91,7 @@ test('the focus has a ring', async ({ simulator, page }) => {
     await simulator.open('#/kafka/slow-follower/20');
     const lane = (broker: number) =>
       simulator.stage.getByRole('button', { name: new RegExp(`^Broker ${broker}`) }).first();
-    const ringOf = (broker: number) => lane(broker).locator('> .ring');
+    const ringOf = (broker: number) => lane(broker).locator('> rect');
     await lane(1).hover({ position: { x: 20, y: 20 } });
     await expect(ringOf(1)).toHaveCSS('stroke', /^rgb/);
     await page.mouse.move(0, 0);

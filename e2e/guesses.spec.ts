@@ -10,7 +10,7 @@ test('the high watermark is dragged to a guess, which stays beside the answer @r
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await simulator.open('#/kafka/how-a-record-is-committed/17');
   const handle = await boxOf(page.getByTestId('guess-handle').locator('rect'));
-  const record = await boxOf(page.getByTestId('record').first());
+  const record = await boxOf(simulator.drawn('record 0 0 1'));
   await page.mouse.move(handle.x + handle.width / 2, handle.y + 10);
   await page.mouse.down();
   await page.mouse.move(record.right, handle.y + 10, { steps: 3 });
@@ -146,7 +146,7 @@ test('a guess makes way for the error that answers it @rest', async ({ simulator
   await simulator.stepButton('Next').click();
   await simulator.caption.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.getByTestId('ghost')).toContainText('✗');
-  await expect(page.getByTestId('isr-label')).toContainText('ISR: {1}');
+  await expect(simulator.stage.getByTestId('isr')).toHaveAccessibleName(/In-sync replicas: 1;/);
   const guess = await boxOf(page.getByTestId('ghost').locator('rect'));
   const error = await boxOf(simulator.stage.locator('text', { hasText: 'NOT_ENOUGH_REPLICAS' }));
   expect(guess.y > error.y + error.height || guess.right < error.x).toBe(true);

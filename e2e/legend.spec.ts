@@ -81,7 +81,7 @@ test('a search for a look marks its entry in view', async ({ simulator, page }) 
   await simulator.open('#/library');
   for (const [query, entry] of [
     ['orange boxes', 'Amber means'],
-    ['hatched', 'A hatched record'],
+
     ['hollow bar', 'does not wait for this follower'],
   ] as const) {
     await page.getByRole('searchbox').fill(query);

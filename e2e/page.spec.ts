@@ -81,7 +81,6 @@ test('a lesson is calm and readable', async ({ simulator, page }) => {
 
   await test.step('no panel, view or page has type under 13 px', async () => {
     await simulator.open(`${LESSON}/38`);
-    await simulator.showDetail('Internals');
     await simulator.tab('Why');
     for (const name of await page.getByRole('tab').allInnerTexts()) {
       await simulator.tab(name);

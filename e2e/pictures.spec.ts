@@ -20,8 +20,8 @@ test('a frame is downloaded and copied as PNG @rest', async ({ simulator, page, 
   const { width, height, data } = PNG.sync.read(await readFile(await download.path()));
   expect([width, height]).toEqual([2560, 1440]);
   const colours = new Set(new Uint32Array(new Uint8Array(data).buffer));
-  // The ISR's edge, #3b4fe0, shows that the theme's colours reached the picture.
-  expect(colours.has(0xffe04f3b)).toBe(true);
+  // The ISR's edge, #1db584, shows that the theme's colours reached the picture.
+  expect(colours.has(0xff84b51d)).toBe(true);
 
   await page.getByRole('button', { name: 'Copy PNG' }).click();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('Copied');

@@ -139,17 +139,14 @@ async function walk(
       return wide > 1 && high > 1;
     };
     const isDrawn = (broker: number): boolean => {
-      const row = document.querySelector(`main [data-testid="broker-${broker}"]`);
+      const row = document.querySelector(`main [data-key="head ${broker}"]`);
       // A row has at least a name and a role.
       return row !== null && textsOf(row).length >= 2;
     };
     const isCutOff = (broker: number): boolean => {
       const bottomOf = (selector: string) =>
         document.querySelector(`main ${selector}`)?.getBoundingClientRect().bottom ?? 0;
-      // A low row has an unseen, higher target for a finger.
-      const row = `[data-testid="broker-${broker}"]`;
-      const drawn = document.querySelector(`main ${row} > rect[rx]`) ? `${row} > rect[rx]` : row;
-      return bottomOf(drawn) > bottomOf('[data-testid="stage"]') + 1;
+      return bottomOf(`[data-testid="broker-${broker}"]`) > bottomOf('[data-testid="stage"]') + 1;
     };
     const problemsAt = (): readonly string[] => {
       const root = document.documentElement;

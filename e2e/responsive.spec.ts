@@ -12,12 +12,14 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
 
   await test.step('a phone keeps the bars, the lag ring and the controller', async () => {
     await simulator.open('#/kafka/slow-follower/before');
-    await expect(simulator.stage.getByTestId('lag')).toBeInViewport();
+    await expect(simulator.marks('lag')).toBeInViewport();
     await simulator.open('#/kafka/slow-follower/38');
-    for (const testId of ['progress-2', 'progress-3', 'min-isr'])
+    for (const testId of ['progress-2', 'progress-3', 'isr'])
       await expect(simulator.stage.getByTestId(testId)).toBeInViewport();
-    await expect(simulator.stage.locator('text', { hasText: 'Lag 14 of 10 s' })).toBeInViewport();
-    await simulator.inspect(simulator.stage.getByTestId('controller-card'));
+    await expect(simulator.drawn('isr 0')).toContainText('min 2');
+    await expect(simulator.drawn('rule values')).toContainText(/14\.1\ss.*10\ss/);
+    await expect(simulator.drawn('rule values')).toBeInViewport();
+    await simulator.inspect(simulator.stage.getByTestId('controller'));
     await expect(simulator.why.getByTestId('internals')).toContainText('record 3');
     await page.getByRole('button', { name: 'Close the inspector' }).click();
   });
@@ -283,7 +285,7 @@ test('sideways, the home page’s player and a drill’s replay fit with their p
   ]) {
     await page.setViewportSize(size);
     await expectFit(home);
-    await expect(home.getByTestId('controller-card')).toBeInViewport();
+    await expect(home.locator('[data-key="controller card"]')).toBeInViewport();
   }
   await simulator.open('#/drills/a-burst-of-errors');
   await page.getByText('Nothing is wrong').click();

@@ -65,7 +65,7 @@ test('the home page’s chapters and keys lead to the moments of its story @rest
 
 test('a fetch in a Try it can be dragged @rest', async ({ simulator, page }) => {
   await simulator.open('#/kafka/follower-leaves-the-isr/try');
-  const fetches = simulator.stage.locator('g:has(> [data-testid="fetch"])');
+  const fetches = simulator.marks('fetch');
   const places = await dragAcross(page, 100, async () => {
     await simulator.idle();
     return fetches.evaluateAll((all) => all[0]?.getAttribute('transform'));
@@ -129,7 +129,7 @@ test('a finger drags a lesson and leaves it within a wait, without a request for
     });
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await expect(page.getByTestId('clock')).toHaveText(/^5\.\d+ s$/);
-  await expect(page.getByTestId('lag')).toContainText(/Lagging for [45]/);
+  await expect(simulator.drawn('head 3')).toContainText(/Lags [45]/);
 });
 
 test('Why and Share leave the picture in a wait, and a fault begins there', async ({

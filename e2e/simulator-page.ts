@@ -85,6 +85,16 @@ export class SimulatorPage {
     return this.page.getByTestId('stage');
   }
 
+  /** What the stage draws under a key, such as `head 2`. Drawn marks take no clicks; their targets have test ids. */
+  drawn(key: string): Locator {
+    return this.stage.locator(`[data-key="${key}"]`);
+  }
+
+  /** The drawn marks of one kind, such as `lag`. */
+  marks(name: string): Locator {
+    return this.stage.locator(`[data-mark="${name}"]`);
+  }
+
   /** The Why panel. `tab('Why')` opens it. */
   get why(): Locator {
     return this.page.getByTestId('why');
@@ -168,10 +178,6 @@ export class SimulatorPage {
     await mark.press('Enter');
     await this.page.getByRole('menuitem', { name: 'Inspect' }).click();
     await this.idle();
-  }
-
-  async showDetail(level: 'Basic' | 'Internals'): Promise<void> {
-    await this.more(level === 'Basic' ? 'Hide the internals' : 'Show the internals');
   }
 
   /** Gives a command through its form; `fields` by label. */

@@ -8,13 +8,13 @@ function mark(simulator: SimulatorPage, name: RegExp): Locator {
   return simulator.stage.getByRole('button', { name }).first();
 }
 
-test('arrow keys move through the messages and logs of the stage', async ({ simulator }) => {
+test('arrow keys move through the messages and logs of the stage @rest', async ({ simulator }) => {
   await test.step('messages that travel together can each be clicked, and Down goes to the next', async () => {
     await simulator.open('#/kafka/commit-takes-two-fetches/5');
     const messages = simulator.stage.getByTestId('fetch');
     await expect(messages).toHaveCount(2);
     for (const message of await messages.all()) {
-      await message.locator('text').first().click();
+      await message.click();
       await expect(message).toHaveAttribute('aria-pressed', 'true');
       await simulator.press('Escape');
     }
@@ -31,24 +31,5 @@ test('arrow keys move through the messages and logs of the stage', async ({ simu
     await expect(mark(simulator, /^Record a at offset 0 of broker 1/)).toBeFocused();
     await simulator.press('Escape');
     await expect(broker).toBeFocused();
-  });
-
-  await test.step('Down enters the metadata log, Up and Down move in it, and Escape leaves it', async () => {
-    await simulator.open(BUSY);
-
-    await simulator.showDetail('Internals');
-    const controller = simulator.stage.getByTestId('controller-card');
-    await controller.press('ArrowDown');
-    await expect(mark(simulator, /^Metadata record 3/)).toBeFocused();
-    await simulator.press('ArrowDown');
-    await expect(mark(simulator, /^Metadata record 2/)).toBeFocused();
-    await simulator.press('ArrowUp');
-    await expect(mark(simulator, /^Metadata record 3/)).toBeFocused();
-    await simulator.press('Escape');
-    await expect(controller).toBeFocused();
-    await mark(simulator, /^Metadata record 3/).press('Enter');
-    await expect(simulator.sentence).toContainText(
-      'Metadata record 3 specifies broker 1 as leader',
-    );
   });
 });

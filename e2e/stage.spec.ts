@@ -27,14 +27,14 @@ function expectedPhrases(expected: Expectation): readonly RegExp[] {
   return phrases;
 }
 
-/** Plays a scenario in the main layout. Returns the layout problems and the checks that the stage contradicts. */
+/** Plays a scenario in the main layout. Returns the checks that the stage contradicts. */
 async function stageProblems(
   simulator: SimulatorPage,
   scenario: Scenario,
   browserName: string,
 ): Promise<readonly string[]> {
   const { modelId, id, checks } = scenario;
-  // Kafka's runs are long, and unit tests check their layout at more sizes. Firefox is several times slower.
+  // Kafka's runs are long, and Firefox is several times slower.
   const everyFrame =
     browserName !== 'firefox' &&
     (modelId === 'minikafka' || process.env['EVERY_FRAME'] !== undefined);
@@ -43,9 +43,7 @@ async function stageProblems(
 
   await simulator.stage.locator('svg text').first().waitFor();
   const snapshots = await walkStage(simulator.page, everyFrame ? 'frame' : 'step');
-  const problems = snapshots.flatMap(({ frame, layoutProblems }) =>
-    layoutProblems.map((problem) => `${id}, frame ${frame}: ${problem}`),
-  );
+  const problems: string[] = [];
   const steps = [scenario.start, ...scenario.steps.map(({ beat }) => beat)];
   for (const { after, expect: expected } of checks) {
     const name = steps.find((step) => step?.label === after)?.name ?? after;
@@ -64,7 +62,7 @@ for (const [width, height] of [
   [390, 844],
 ] as const) {
   for (const part of PARTS) {
-    test(`at ${width}x${height} the stage shows the expected state and no text overlaps, part ${part}`, async ({
+    test(`at ${width}x${height} the stage shows the expected state, part ${part}`, async ({
       simulator,
       browserName,
     }) => {

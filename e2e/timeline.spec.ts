@@ -66,7 +66,7 @@ test('a lesson’s timeline previews its steps, and keeps its height and its ans
   await test.step('the pointer previews a moment without moving the playhead', async () => {
     await page.mouse.move(x + 40, y + 20);
     await expect(preview).toContainText('Everyone agrees on a leader');
-    await expect(preview.getByTestId('broker-1').first()).toBeAttached();
+    await expect(preview.locator('[data-key="head 1"]').first()).toBeAttached();
     await expect(preview).toBeInViewport({ ratio: 1 });
     expect(await simulator.frame()).toBe(0);
   });

@@ -37,14 +37,14 @@ for (const height of [664, 844]) {
   });
 }
 
-test('on a phone the takeaway closes the inspector, and nothing has a halo under it', async ({
+test('on a phone the takeaway closes the inspector, and nothing has an outline under it', async ({
   simulator,
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open('#/kafka/follower-leaves-the-isr/metrics');
-  const halo = simulator.stage.getByTestId('halo');
-  await expect(halo).not.toHaveCount(0);
+  const outline = simulator.marks('outline');
+  await expect(outline).not.toHaveCount(0);
   await simulator.tab('Why');
   await page.locator('#next-button').press('Enter');
   await expect(page.getByTestId('try-it')).toBeVisible();
@@ -52,7 +52,7 @@ test('on a phone the takeaway closes the inspector, and nothing has a halo under
   await page.locator('#next-button').press('Enter');
   await expect(simulator.caption).toContainText('Takeaway:');
   await expect(page.getByRole('tablist')).toBeHidden();
-  await expect(halo).toHaveCount(0);
+  await expect(outline).toHaveCount(0);
 });
 
 test('on a phone nothing covers the stage or leaves the screen', async ({ simulator, page }) => {
@@ -83,11 +83,11 @@ test('on a phone nothing covers the stage or leaves the screen', async ({ simula
 
   await test.step('on a phone the ring of every message is whole', async () => {
     await simulator.open('#/kafka/stale-fetch-response/24');
-    const messages = simulator.stage.locator('[role="button"][data-testid="flight"]');
+    const messages = simulator.stage.locator('[role="button"][data-group="messages"]');
     await expect(messages).not.toHaveCount(0);
     for (const message of await messages.all()) {
       await message.focus();
-      const { left, right } = await boxOf(message.locator('.ring'));
+      const { left, right } = await boxOf(message.locator('> rect'));
       expect(left).toBeGreaterThanOrEqual(0);
       expect(right).toBeLessThanOrEqual(390);
     }

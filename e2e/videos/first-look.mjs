@@ -9,10 +9,6 @@ export default {
     const button = (name) => page.getByRole('button', { name, exact: true });
     const onStage = (name) => page.getByTestId('stage').getByRole('button', { name }).first();
     const slider = page.getByRole('slider', { name: 'Timeline' });
-    const chooseMore = async (name) => {
-      await tour.click(button('More actions'), '“⋯”');
-      await tour.click(button(name), `“${name}”`);
-    };
 
     await tour.chapter('The stage');
     await tour.point({ locator: onStage(/^Broker 1,/), x: 0.3, y: 0.4 });
@@ -56,9 +52,6 @@ export default {
     await tour.say('Now it explains the state of broker 3.');
 
     await tour.chapter('More detail');
-    await chooseMore('Show the internals');
-    await tour.say('The internals are the metadata log, the epochs, the sessions and the timers.');
-    await chooseMore('Hide the internals');
     await tour.press('s');
     await tour.say('The space-time view has a line for each node and an arrow for each message.');
     await tour.press('s');

@@ -1,0 +1,102 @@
+import type { Page } from '@playwright/test';
+import { boxOf } from './box-of';
+import { expect, test } from './simulator-page';
+
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
+
+test('the first wire is the stage’s first tab stop, right after the top bar @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/sandbox');
+  await expect(button(page, 'Crash broker 1')).toBeVisible();
+  await page.getByRole('link', { name: 'isrscope' }).focus();
+  const wire = button(page, 'Disconnect broker 2 from broker 1');
+  await simulator.press('Tab', 9);
+  await expect(wire).toBeFocused();
+  await simulator.press('Shift+Tab');
+  await expect(button(page, 'More actions')).toBeFocused();
+});
+
+test('the focus follows a broker’s wires when their signs merge and part @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.stayPausedAfterActions();
+  await simulator.open('#/sandbox');
+  const focused = simulator.stage.locator(':focus');
+  await button(page, 'Disconnect broker 3 from broker 1').press('Enter');
+  await expect(focused).toHaveAccessibleName(/^Reconnect/);
+  await button(page, /^Disconnect broker (2 from broker 3|3 from broker 2)$/).press('Enter');
+  await expect(focused).toHaveAccessibleName(/^Reconnect .*broker 3/);
+  await button(page, 'Disconnect broker 3 from the controller').press('Enter');
+  await expect(focused).toHaveAccessibleName(/^Reconnect broker 3/);
+  await simulator.press('Enter');
+  await expect(focused).toHaveAccessibleName(/^Disconnect .*broker 3/);
+});
+
+test('the focus stays on the stage when its message is delivered @rest', async ({ simulator }) => {
+  await simulator.open('#/kafka/slow-follower/38');
+  const request = simulator.stage.getByRole('button', { name: /^AlterPartition request/ });
+  await request.focus();
+  await simulator.press('End');
+  await expect(request).toHaveCount(0);
+  await expect(simulator.stage.locator('[role="button"]:focus')).toHaveCount(1);
+});
+
+test('the focus goes into an opened partition, and returns to its column @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/kafka/one-crash-many-partitions/34');
+  const column = page.getByTestId('partition-orders-1');
+  const back = page.getByTestId('all-partitions');
+  await column.press('Enter');
+  await expect(back).toBeFocused();
+  await simulator.press('Enter');
+  await expect(column).toBeFocused();
+
+  // Both views have this broker, so the focused target does not vanish.
+  await simulator.press('Enter');
+  await expect(back).toBeFocused();
+  await page.getByTestId('broker-3').focus();
+  await simulator.press('Escape');
+  await expect(column).toBeFocused();
+
+  await page.getByTestId('replica-leader').first().click();
+  await expect(back).toBeVisible();
+});
+
+test('a screen reader gets the rule’s values and the selection, and no drawn word twice @rest', async ({
+  simulator,
+}) => {
+  await simulator.open('#/kafka/slow-follower/38');
+  await expect(simulator.stage.getByTestId('rule')).toHaveAccessibleName(/14\.1\ss.*10\ss/);
+  expect(await simulator.stage.locator('svg.stage').ariaSnapshot()).not.toContain('- text:');
+  const record = simulator.stage.getByRole('button', { name: /^Record a at offset 0 of broker 2/ });
+  await expect(record).toHaveAttribute('aria-pressed', 'false');
+  await record.press('Space');
+  await expect(record).toHaveAttribute('aria-pressed', 'true');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('a tap beside a wire’s small sign disconnects that link @rest', async ({
+    simulator,
+    page,
+    browserName,
+  }) => {
+    await simulator.open('#/sandbox');
+    const wire = page.locator('[data-control="link 1 3"], [data-control="link 3 1"]');
+    const { x, y, width, height } = await boxOf(wire.locator('> rect'));
+    expect(height).toBeLessThan(36);
+    const beside = [x + width / 2, y + height / 2 + 20] as const;
+    // Playwright cannot tap in Firefox.
+    await (browserName === 'firefox'
+      ? page.mouse.click(...beside)
+      : page.touchscreen.tap(...beside));
+    await expect(wire).toHaveAccessibleName(/^Reconnect/);
+  });
+});
