@@ -14,7 +14,7 @@ export default {
     await tour.point({ locator: onStage(/^Broker 1,/), x: 0.3, y: 0.4 });
     await tour.say('Each broker has a row for the records in its log. The leader has a crown.');
     await tour.point(onStage(/^In-sync replicas/));
-    await tour.say('The blue outline encloses the in-sync replicas, the ISR.');
+    await tour.say('The green outline encloses the in-sync replicas, the ISR.');
     await tour.point(onStage(/^The controller is running/));
     await tour.say('The controller stores the leader, the leader epoch and the ISR.');
 

@@ -1,4 +1,4 @@
-/** The details that the stage draws only at the Internals level, or when a scenario is about them. */
+/** The details that a scenario can say it is about. */
 export const INTERNALS = [
   /** The metadata log, and how much of it each broker has applied. */
   'metadataLog',

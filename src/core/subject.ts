@@ -10,7 +10,7 @@ export const HIGHLIGHTS = [
   /** A consumer's requests and their responses, with the consumer's card. */
   'read',
   'alterPartition',
-  /** The controller's metadata log, and the metadata updates that travel to the brokers. */
+  /** What each broker knows, and the metadata updates that travel to the brokers. */
   'metadata',
   /** Heartbeats and broker sessions. */
   'heartbeats',
@@ -26,7 +26,7 @@ export const HIGHLIGHTS = [
   'minIsr',
   /** The high watermark line, and the bars under the leader's log that end at each follower's last fetch offset. */
   'highWatermark',
-  /** The outline of records above the high watermark. */
+  /** The outlined records above the high watermark. */
   'uncommitted',
   /** The empty slot at the end of each log. */
   'logEndOffset',

@@ -64,11 +64,7 @@
     color: var(--on-fill);
   }
   .aboveWatermark {
-    background: repeating-linear-gradient(
-      135deg,
-      var(--hatch, color-mix(in srgb, var(--fill) 28%, transparent)) 0 2.5px,
-      transparent 2.5px 8px
-    );
+    box-shadow: inset 0 0 0 1px var(--fill);
   }
   .down {
     border-color: var(--ink3);

@@ -253,7 +253,7 @@ const plain: Artboard = {
   title: 22,
   cards: null,
   rows: box(16, 18, 508, 304),
-  track: { x: 222, width: 268, slots: 4 },
+  track: { x: 230, width: 264, slots: 4 },
   densities: [
     { bar: 0, gap: 12, pad: 12, tag: 0 },
     { bar: 0, gap: 8, pad: 9, tag: 0 },

@@ -210,7 +210,7 @@ function headingMarks(
 /** A large tile has its role above its newest records. A smaller one has only its crown and the records that fit. */
 function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard): readonly Mark[] {
   const { k, small } = art;
-  const { broker, role, inIsr, disk } = tile;
+  const { broker, role, inIsr, disk, rank } = tile;
   const at = (part: string, point: Point) => ({
     key: `${part} ${name} ${broker}`,
     x: point.x,
@@ -247,7 +247,11 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
     opens: name,
     isQuiet: true,
   });
-  const wordsRoom = (hasDisk ? diskX - 1.2 * small : rightOf(box) - 2) - wordsX;
+  const hasRank = rank !== null && hasLine && !hasDisk && box.width >= 4.5 * small;
+  const cornerX = hasDisk
+    ? diskX - 1.2 * small
+    : rightOf(box) - (hasRank ? inset + widthOf(rank, small) : 2);
+  const wordsRoom = cornerX - wordsX;
   return [
     inIsr
       ? inSyncTile(art, { ...at('tile', box), target }, { box: own, leads: role === 'leader' })
@@ -269,6 +273,13 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
               weight: role === 'leader' ? 700 : 500,
               room: wordsRoom,
             }),
+          ]),
+        ]
+      : []),
+    ...(hasRank
+      ? [
+          label(art, at('rank', { x: cornerX, y: lineY }), [
+            text(rank, ORIGIN, small, { fill: 'ink2' }),
           ]),
         ]
       : []),

@@ -46,6 +46,8 @@ export interface Tile {
   readonly role: ReplicaSummary['role'];
   readonly label: string;
   readonly inIsr: boolean;
+  /** Its place in the list of replicas, in a lesson about that list. */
+  readonly rank: string | null;
   /** The log directory that holds the replica, on a broker with two. */
   readonly disk: number | null;
   readonly records: readonly (RecordLook & { readonly offset: number })[];
@@ -123,6 +125,7 @@ function tilesOf(
       role,
       label: roleText(role, namesPreferred && place === 0),
       inIsr: partition.isr.includes(brokerId),
+      rank: namesPreferred ? t().rank(place + 1) : null,
       disk: logDir,
       records: records.map(({ offset, value, leaderEpoch }) => ({
         offset,

@@ -144,7 +144,7 @@ function valuesOf(
   // A follower joins the ISR by its first comparison. The second says the same of the leader epoch's start.
   const checks = verdict.kind === 'proposesAddition' ? all.slice(0, 1) : all;
   const [only, second] = checks;
-  if (only !== undefined && second === undefined && 'left' in only && hasShortValues(only))
+  if (only !== undefined && second === undefined && 'left' in only)
     return { terms: termsOf(only), sign: SIGNS[only.operator], lines: [] };
   const values = positions.map(({ value }) => value ?? -1);
   const [lowest, highest] = [Math.min(...values), Math.max(...values)];
@@ -161,11 +161,6 @@ function valuesOf(
       lineOf(check, areConditions ? ISR_CONDITIONS[at] : undefined, at < known),
     ),
   };
-}
-
-/** A value that is a phrase is read in a line, and not as a figure. */
-function hasShortValues(relation: Relation): boolean {
-  return valueTexts(relation).every(({ length }) => length <= 12);
 }
 
 function termsOf(relation: Relation): readonly Term[] {
