@@ -148,7 +148,7 @@
     main {
       --side-padding: var(--space-3);
       --side-gap: 6px;
-      grid-template-columns: minmax(0, 1fr) max(290px, 38%);
+      grid-template-columns: minmax(0, 1fr) max(280px, 33%);
     }
   }
   /* An upright phone or tablet has the current entry under the stage, and the whole column as a sheet. */

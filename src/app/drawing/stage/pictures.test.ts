@@ -55,7 +55,7 @@ describe.each([...sampled(SCRIPTED, 12), ...sampled(RANDOM, 5)])('$name', ({ loa
     },
   );
 
-  test.each(['wide', 'slide', 'tall', 'square', 'low'] as const)(
+  test.each(['wide', 'slide', 'tall', 'square', 'low', 'pair'] as const)(
     'a step’s subject is drawn on the %s artboard',
     (name) => {
       const pictureAt = picturesOn(ARTBOARDS[name]);

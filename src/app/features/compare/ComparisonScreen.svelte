@@ -95,7 +95,7 @@
     line-height: 1.35;
   }
   .stage {
-    margin-block: 2px;
+    background: var(--stage);
     contain: strict;
   }
   .bar {

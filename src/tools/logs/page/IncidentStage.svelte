@@ -46,6 +46,7 @@
   .room {
     position: relative;
     flex: 1;
+    background: var(--stage);
   }
   .drawing {
     position: absolute;

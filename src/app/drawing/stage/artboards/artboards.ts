@@ -243,6 +243,24 @@ const low: Artboard = {
   cluster: { rows: box(139, 50, 468, 140), headWidth: 116 },
 };
 
+/** One of two runs side by side in a window. */
+const pair: Artboard = {
+  ...low,
+  height: 452,
+  cards: {
+    producer: box(3, 44, 130, 200),
+    consumer: box(3, 304, 130, 58),
+    rule: box(3, 372, 388, 76),
+    controller: box(396, 372, 211, 76),
+  },
+  rows: box(157, 44, 342, 312),
+  tallestRow: tall.tallestRow,
+  ruler: tall.ruler,
+  densities: tall.densities,
+  request: { ...low.request, rest: { x: 559, y: 352 } },
+  cluster: { rows: box(139, 52, 468, 292), headWidth: 116 },
+};
+
 /** Only the brokers and their logs, for a reader who knows no Kafka yet. */
 const plain: Artboard = {
   ...wide,
@@ -253,7 +271,7 @@ const plain: Artboard = {
   title: 22,
   cards: null,
   rows: box(16, 18, 508, 304),
-  track: { x: 230, width: 264, slots: 4 },
+  track: { x: 230, width: 264, slots: 5 },
   densities: [
     { bar: 0, gap: 12, pad: 12, tag: 0 },
     { bar: 0, gap: 8, pad: 9, tag: 0 },
@@ -281,7 +299,7 @@ const mini: Artboard = {
   cluster: { rows: box(8, 10, 236, 126), headWidth: 40 },
 };
 
-export const ARTBOARDS = { wide, slide, tall, square, half, low, plain, mini };
+export const ARTBOARDS = { wide, slide, tall, square, half, low, pair, plain, mini };
 
 export type ArtboardName = keyof typeof ARTBOARDS;
 
@@ -296,7 +314,7 @@ export function scaleIn(room: Size, { width, height }: Size): number {
 export function artboardFor(room: Size): ArtboardName {
   const names = (
     room.width >= 1.25 * room.height
-      ? ['wide', 'slide', 'low', 'square']
+      ? ['wide', 'slide', 'pair', 'low', 'square']
       : ['wide', 'tall', 'square']
   ) satisfies ArtboardName[];
   const pxOf = (name: ArtboardName): number =>

@@ -10,6 +10,7 @@ import {
 import type { ClusterContent, Column, Tile } from '../content/cluster';
 import type { Request } from '../content/content';
 import {
+  card as cardMark,
   crown,
   diskSign,
   hollowCrown,
@@ -32,7 +33,7 @@ import { ruleMarks } from './rule-card';
 import { linkSign, type CardBoxes } from './wires';
 
 /** Where the producer's controls stand, beside its card. */
-const PRODUCER_CONTROLS = { x: 12, y: 558, width: 156, height: 104 };
+const PRODUCER_CONTROLS = { x: 14, y: 560, width: 152, height: 104 };
 
 export function clusterPicture(
   content: ClusterContent,
@@ -121,6 +122,15 @@ export function clusterPicture(
   if (boxes !== null)
     marks.push(
       ...cards.marks,
+      ...(hasProducerControls
+        ? [
+            cardMark(
+              art,
+              { key: 'producer controls', ...ORIGIN },
+              { box: grow(PRODUCER_CONTROLS, 4) },
+            ),
+          ]
+        : []),
       ...(content.rule && boxes.rule ? ruleMarks(content.rule, boxes.rule, art) : []),
       ...content.links.flatMap((link) => {
         const sign = { ...endOf(link.broker), y: rowAt(link.broker).y + radius * 0.6 };

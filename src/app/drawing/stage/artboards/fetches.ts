@@ -6,7 +6,7 @@
  *               ======(fetch)──╮
  *     follower  [a][b][ ]──────╯
  */
-import { bottomOf, square, type Point, type Size } from '../../../ui/layout/geometry';
+import { bottomOf, type Point, type Size } from '../../../ui/layout/geometry';
 import type { Content, Fetch, Link } from '../content/content';
 import { emptySlot, RECORDS } from '../marks/logs';
 import { LAYERS, type Mark, type Placing } from '../marks/mark';
@@ -174,14 +174,24 @@ function carrierMarks(
   const { key, record, isDelivered } = fetch;
   const stop = fetch.at === 'receiver' ? 3 : 0;
   const hasBar = source.barYs.has(Number(fetch.requester));
-  const low = Math.min(small + 9 * k, stop === 3 ? density.bar - 1 : slot.height - 2);
-  const pill =
-    stop === 3 && !hasBar
-      ? square(Math.min(small + 5 * k, source.base / 2))
-      : { width: low > small ? fetchWidth(art) : 1.8 * low, height: low };
+  const isAtEdge = stop === 3 && !hasBar;
+  const edge = Math.min(source.base / 2, source.base >= 88 * k ? Infinity : small);
+  const low = Math.min(
+    small + 9 * k,
+    stop === 0 ? slot.height - 2 : hasBar ? density.bar - 1 : edge,
+  );
+  const look = {
+    sign: record === null ? fetch.sign : '',
+    epoch: record === null ? fetch.epoch : null,
+  };
+  const pill = {
+    width: low >= small + 2 ? fetchWidth(look, art) : isAtEdge ? low : 1.8 * low,
+    height: low,
+  };
   const size = record !== null && stop === 0 ? slot : pill;
-  // A fetch that is wider than its slot begins where the slot does.
-  const x = way[stop].x + Math.max(0, size.width - grid.pitch + 4 * k) / 2;
+  // A fetch that is wider than its slot begins where the slot does. At the edge of a row, it ends at its wire.
+  const x =
+    way[stop].x + (isAtEdge ? low - size.width : Math.max(0, size.width - grid.pitch + 4 * k)) / 2;
   const placing = { ...way[stop], x, way, stop, opacity: isCovered ? 0 : 1 };
   const target = isDelivered
     ? undefined
@@ -194,8 +204,7 @@ function carrierMarks(
       tone: fetch.tone,
       isStuck: fetch.isStuck,
       isBacking: record !== null,
-      sign: record === null ? fetch.sign : '',
-      epoch: record === null ? fetch.epoch : null,
+      ...look,
     },
   );
   const beside = {

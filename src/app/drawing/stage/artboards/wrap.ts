@@ -9,6 +9,12 @@ export function wrapped(
   const place = { room, font: fontOf(type) };
   if (words === '') return [];
   if (/^[A-Z_]+$/.test(words)) return wrapError(words, place);
-  if (!/^\w+Exception$/.test(words)) return wrapText(words, { ...place, keepsWords: true });
-  return wrapWords(words.split(/(?=[A-Z])/), place).map((line) => line.replaceAll(' ', ''));
+  if (/^\w+Exception$/.test(words))
+    return wrapWords(words.split(/(?=[A-Z])/), place).map((line) => line.replaceAll(' ', ''));
+  // A line can end after a hyphen too.
+  const lines = wrapText(words.replaceAll(/(?<=[a-z]-)(?=[a-z])/g, ' '), {
+    ...place,
+    keepsWords: true,
+  });
+  return lines.map((line) => line.replaceAll(/(?<=[a-z]-) (?=[a-z])/g, ''));
 }

@@ -75,7 +75,10 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
     frame.isAsked === true || checked?.state === 'checking' || known < decision.checks.length;
   return {
     ...valuesOf(decision, { known, isOpen }),
-    setting: isIntroduced(frame, 'logEndOffset') ? (decision.settings.at(-1) ?? '') : '',
+    setting:
+      isIntroduced(frame, 'logEndOffset') && !hasConditions(decision)
+        ? (decision.settings.at(-1) ?? '')
+        : '',
     // That the leader waits or proposes would be an answer too.
     who: isOpen ? t().whatFollows : deciderText(decision),
     verdict: isOpen ? '?' : verdictText(decision.verdict),
@@ -134,13 +137,19 @@ function decisionOn({ check, message }: Flight): Decision | null {
   );
 }
 
+/** Whether the checks are MiniKafka's three conditions, which no one setting decides. */
+function hasConditions({ decider, checks, verdict }: Decision): boolean {
+  return (
+    decider === 'cluster' && checks.length === ISR_CONDITIONS.length && verdict.kind !== 'lost'
+  );
+}
+
 /** `known` is how many of MiniKafka's conditions have been evaluated. */
 function valuesOf(
-  { positions, checks: all, decider, verdict }: Decision,
+  decision: Decision,
   { known, isOpen }: { known: number; isOpen: boolean },
 ): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
-  const areConditions =
-    decider === 'cluster' && all.length === ISR_CONDITIONS.length && verdict.kind !== 'lost';
+  const { positions, checks: all, verdict } = decision;
   // A follower joins the ISR by its first comparison. The second says the same of the leader epoch's start.
   const checks = verdict.kind === 'proposesAddition' ? all.slice(0, 1) : all;
   const [only, second] = checks;
@@ -158,7 +167,7 @@ function valuesOf(
       isEpoch: false,
     })),
     lines: checks.map((check, at) =>
-      lineOf(check, areConditions ? ISR_CONDITIONS[at] : undefined, at < known),
+      lineOf(check, hasConditions(decision) ? ISR_CONDITIONS[at] : undefined, at < known),
     ),
   };
 }

@@ -115,7 +115,7 @@ export const track = plainMark<{ box: Box; dots: readonly number[]; isDown: bool
       fillOpacity: isDown ? 0.4 : 1,
     }),
     line(
-      dots.map((x) => ({ x, y: 0 })),
+      [dots[0] ?? 0, (dots.at(-1) ?? 0) + 1].map((x) => ({ x, y: 0 })),
       { stroke: 'socket', strokeWidth: 6 * k, dash: `0 ${(dots[1] ?? 0) - (dots[0] ?? 0)}` },
     ),
   ],

@@ -140,8 +140,16 @@ export interface CarrierProps extends Size {
   readonly isBacking: boolean;
 }
 
-export function fetchWidth({ k, small }: Scale): number {
-  return widthOf(t().fetch, small, 600) + 16 * k;
+type FetchLook = Pick<CarrierProps, 'sign' | 'epoch'>;
+
+function fetchWord({ sign }: FetchLook): string {
+  return sign === '✗' ? `✗ ${t().fetch}` : (sign ?? t().fetch);
+}
+
+/** The width of a fetch with its word and its leader epoch. */
+export function fetchWidth(look: FetchLook, { k, small }: Scale): number {
+  const word = Math.max(...[fetchWord(look), t().fetch].map((each) => widthOf(each, small, 600)));
+  return word + (look.epoch === null ? 16 : 42) * k;
 }
 
 /** A follower's fetch. One that is too small for its word is blank. */
@@ -152,7 +160,7 @@ export const fetchCarrier = explainedMark<CarrierProps>(
     const { width, height } = size;
     const radius = Math.min(height / 2 - 1, 11 * k);
     const hasEpoch = epoch !== null && radius >= 7;
-    const word = own ?? (hasEpoch ? '' : t().fetch);
+    const word = fetchWord({ sign: own, epoch });
     const room = hasEpoch ? width - 2 * radius - 4 : width - 4;
     const fits = height >= small + 2 && widthOf(word, small, 600) <= room;
     return [

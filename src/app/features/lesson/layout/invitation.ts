@@ -50,7 +50,7 @@ export function placeControl(
     };
   const card = own?.box ?? places.cardOf('producer') ?? { x: side, y: side, width: 0, height: 0 };
   return {
-    box: boxAt({ x: card.x + card.width * 0.33, y: card.y + card.height }, square(side)),
+    box: boxAt({ x: card.x + card.width - side * 0.6, y: card.y + side * 0.6 }, square(side)),
     hasLabel: false,
   };
 }
