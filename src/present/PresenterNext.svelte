@@ -1,8 +1,7 @@
 <script lang="ts">
   import { figureWording } from './figure-wording';
   import { Stage } from '#app/drawing/index';
-  import { getRunContext } from '#app/run/context';
-  import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
+  import { PROJECTOR_STAGE } from './layout/audience-view';
   import t from '#texts/present';
   import Miniature from './Miniature.svelte';
   import PresenterPane from './PresenterPane.svelte';

@@ -171,7 +171,7 @@ function messagesHit(track: TrackHandle): string {
 /** One side of a comparison: a scenario, a stored run, or what a share code carries. */
 async function comparedRun(context: Context, id: string) {
   if (isShareCode(id)) {
-    const { link, run, track, isDifferent } = await replayLink(id);
+    const { run, track, isDifferent } = await replayLink(id);
     return {
       run,
       track,

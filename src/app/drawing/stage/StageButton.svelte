@@ -99,7 +99,6 @@
   </g>
 {:else}
   <!-- The keyboard opens a tile's partition by its heading. -->
-  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
   <rect
     {...box}
     role="img"

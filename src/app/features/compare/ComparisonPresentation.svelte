@@ -7,7 +7,6 @@
   import { enterFullscreen, keepAwake, toggleFullscreen } from '#present/screen';
   import type { ComparedMoment } from './compared-moments';
   import ComparisonSlide from './ComparisonSlide.svelte';
-  import { slideLayout } from './layout/slide';
   import t from '#texts/compare';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';

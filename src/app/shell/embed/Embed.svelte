@@ -148,11 +148,9 @@
       document.documentElement.style.scrollbarWidth = 'none';
   });
 
-  /** The number of visible offsets follows the size of the stage. */
   function resized(size: { readonly width: number; readonly height: number }): void {
     stageWidth = size.width;
     stageHeight = size.height;
-    const room = { width: stageWidth, height: stageHeight, phone };
   }
 
   /** Whether the focus was last moved by Tab. After a click, every key of a clicker must still move through the scene. */

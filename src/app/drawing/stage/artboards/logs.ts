@@ -238,7 +238,7 @@ function watermarkMarks(
     { top: top - row.y, bottom: bottomOf(row.box) - 5 * art.k - row.y, isStale },
   );
   if (density.tag === 0) return side === 0 ? [line] : [];
-  const words = ['← ', '', ''][side + 1] + own.flag.text + ['', '', ' →'][side + 1];
+  const words = `${side < 0 ? '← ' : ''}${own.flag.text}${side > 0 ? ' →' : ''}`;
   const size = { width: tagWidth(words, art), height: density.tag };
   const limits = {
     min: leastX + size.width / 2,

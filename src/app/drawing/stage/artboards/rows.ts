@@ -30,8 +30,8 @@ export interface Grid {
   readonly pitch: number;
   readonly record: { readonly width: number; readonly height: number };
   /** The x of the gap before an offset's slot, and of the slot's middle. Both stay within the track. */
-  edgeX(offset: Offset): number;
-  slotX(offset: Offset): number;
+  readonly edgeX: (offset: Offset) => number;
+  readonly slotX: (offset: Offset) => number;
 }
 
 export function densityOf({ densities }: Artboard, brokers: number): Density {

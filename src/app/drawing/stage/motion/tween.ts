@@ -121,7 +121,8 @@ function shapeBetween(from: Shape, to: Shape, { now, switchesAt }: Clock): Shape
     from.text !== '' &&
     to.text !== '';
   for (const name in { ...from, ...to }) {
-    const [was, is]: unknown[] = [Reflect.get(from, name), Reflect.get(to, name)];
+    const was: unknown = Reflect.get(from, name);
+    const is: unknown = Reflect.get(to, name);
     if (was === is) continue;
     if (typeof was === 'number' && typeof is === 'number' && LENGTHS.has(name) && !isReworded)
       withGetter(made, name, () => between({ from: was, to: is }, now()));
