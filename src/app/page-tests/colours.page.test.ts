@@ -1,13 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  button,
-  command,
-  find,
-  more,
-  open,
-  press,
-  stayPausedAfterActions,
-} from '../testing/user';
+import { button, command, find, more, open, press, stayPausedAfterActions } from '../testing/user';
 
 async function huesIn(part: string): Promise<readonly string[]> {
   return [...new Set((await find(part)).innerHTML.match(/(?<=var\(--)e\d/g))].toSorted();

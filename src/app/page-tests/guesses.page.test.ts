@@ -66,7 +66,7 @@ test('a loss is announced only after the question about it, whose verdict leads 
 test('the control that a lesson asks for does what Next does, and starts no branch', async () => {
   await open('#/kafka/leader-and-followers/retried');
   await expectText('invitation', 'Your turn: Pause broker 3.');
-  await click(button('Pause broker 3.', 'stage'));
+  await click(button(/^Pause/, 'stage'));
   await expectText('invitation', 'Resume broker 3.');
   await expect.poll(() => location.hash).toBe('#/kafka/leader-and-followers/37');
   expect(await button(/^Next/, 'step-buttons')).toHaveFocus();

@@ -60,6 +60,8 @@ async function choose(mark: string, item: string): Promise<void> {
   await press('End');
 }
 
+const producerCard = () => drawn('producer ').map(textOf).join(' ');
+
 async function runUntil(condition: string): Promise<void> {
   await command('run until', { Until: condition });
 }
@@ -335,7 +337,7 @@ test('failing the larger of two zones by keyboard loses the quorum @full', async
   expect(within(await find('timeline-area')).queryByText(/^Crash broker/)).toBeNull();
 });
 
-test('lost records are marked on a broker that is down too, and the producer counts them all beside its acks', async () => {
+test('lost records are marked on a broker that is down too, and the producer counts them all', async () => {
   await newSandbox();
   await choose('broker-1', 'Isolate from the cluster');
   for (const value of ['a', 'b', 'c', 'd']) await command('produce', { Records: value, acks: '1' });
@@ -350,9 +352,12 @@ test('lost records are marked on a broker that is down too, and the producer cou
   await command('advance clock', { Milliseconds: '100' });
   await button(/^Broker 1, crashed/, 'stage');
   expect(looksOn(1)).toEqual(Array(4).fill('lost'));
-  const card = drawn('producer ').map(textOf).join(' ');
-  expect(card).toMatch(/a–d\s*acked, lost/);
-  expect(card).toContain('acks=1');
+  expect(producerCard()).toMatch(/a–d\s*acked, lost/);
+});
+
+test('where no control shows acks, the producer’s card has it beside a loss', async () => {
+  await open('#/kafka/leader-crash/HW%20moves');
+  await expect.poll(producerCard).toMatch(/acks=1.*acked, lost/);
 });
 
 test('retention moves LogStartOffset, as the metric’s description says', async () => {

@@ -17,7 +17,10 @@ test('the search answers in place, and links to where each answer comes from', a
   expect(await link(/^Transactions/)).toHaveAttribute('href', '#/fidelity/left-out');
 
   await fill(await byRole('searchbox'), 'orange boxes');
-  await expectText('search-results', /^Legend.*holds the high watermark back.*An ISR change that waits/);
+  await expectText(
+    'search-results',
+    /^Legend.*holds the high watermark back.*An ISR change that waits/,
+  );
 });
 
 test('the search answers a known message, from its name or from a line of any length', async () => {

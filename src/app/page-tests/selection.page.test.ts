@@ -1,6 +1,7 @@
 import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
+import legendTexts from '#texts/legend';
 import {
   act,
   all,
@@ -80,14 +81,20 @@ test('Why leaves a selected record when the playhead moves to another step', asy
   await expect.poll(async () => textOf(await find('why'))).not.toContain('Selected');
 });
 
-test.each([
-  ['kafka/leader-crash', 12],
-  ['minikafka/shrink-recover-fence', 15],
-])('the legend of %s draws each mark that is on the stage', async (scenario, count) => {
-  await open(`#/${scenario}/3`);
-  await press('?');
-  const legend = await find('marks');
-  const isDrawn = () =>
-    [...legend.querySelectorAll('li')].map((item) => item.querySelector('svg > *') !== null);
-  await expect.poll(isDrawn).toEqual(Array(count).fill(true));
-});
+test.each(['kafka/leader-crash', 'minikafka/shrink-recover-fence'])(
+  'the legend of %s draws each mark that is on the stage, and no other',
+  async (scenario) => {
+    await open(`#/${scenario}/3`);
+    const stage = await find('stage');
+    const meanings = Object.entries(legendTexts())
+      .filter(([name]) => stage.querySelector(`[data-mark="${name}"]`) !== null)
+      .map(([, meaning]) => meaning);
+    expect(meanings).toEqual(expect.arrayContaining([legendTexts().leader, legendTexts().flag]));
+    await press('?');
+    const items = [...(await find('marks')).querySelectorAll('li')];
+    expect(items.map((item) => textOf(item.lastElementChild)).toSorted()).toEqual(
+      meanings.toSorted(),
+    );
+    expect(items.filter((item) => item.querySelector('svg > *') === null)).toEqual([]);
+  },
+);

@@ -34,13 +34,13 @@ const slider = () => field('Broker 3 is disconnected for');
 test('the stage, the headline and the link follow the slider and the switch', async () => {
   await open(`${LESSON}/try`);
   await expectText('caption', 'The producer waits 4 s');
-  await byRole('img', /In-sync replicas: 1, 2, 3;/);
+  await button(/^In-sync replicas: 1, 2, 3;/);
   await click(button('Show all'));
   expect(all('region')).toHaveLength(2);
   await byRole('img', /From 1 s to 10 s: Stays in the ISR. From 11 s to 28 s: Removed/);
 
   await fill(slider(), '14');
-  await byRole('img', /In-sync replicas: 1, 2;/);
+  await button(/^In-sync replicas: 1, 2;/);
   expect(textOf(await find('spoken'))).toMatch(/^The wait ends after 10.\d s/);
   await click(button('20 s', 'try-it'));
   await expectText('caption', 'The producer waits 15 s');

@@ -62,11 +62,15 @@ test('a command branches only the run that received it', async () => {
 });
 
 test('each run has its own element ids and refers only to those', async () => {
-  const runs = await openRuns('follower-gc-pause', 'follower-gc-pause');
+  const runs = await openRuns('shrink-recover-fence', 'shrink-recover-fence');
+  for (const run of runs) {
+    // A long log has a scroll bar, which refers to its stage.
+    for (let record = 0; record < 8; record += 1) await click(button('Produce', run));
+    await expect.poll(() => all('mini-map', run).length).toBe(1);
+  }
   const ids = [...document.querySelectorAll('[id]')].map(({ id }) => id);
   expect(ids).toEqual([...new Set(ids)]);
   for (const run of runs) {
-    await stepTo(run, 2);
     const html = run.innerHTML;
     const references = [...html.matchAll(/(?:url\(#|aria-(?:controls|\w+by)=")([^")]+)/g)];
     expect(references.length).toBeGreaterThan(0);

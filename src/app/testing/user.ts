@@ -165,8 +165,10 @@ export async function openLearn(): Promise<HTMLElement> {
 }
 
 /** The marks that the stage draws, of those whose key begins with these words. */
-export function drawn(key: string): Element[] {
-  return [...document.querySelectorAll(`svg.stage [data-key^="${key}"]`)];
+export function drawn(key = ''): Element[] {
+  return [...document.querySelectorAll('svg.stage [data-key]:not([display="none"])')].filter(
+    (mark) => mark.getAttribute('data-key')?.startsWith(key),
+  );
 }
 
 /** Opens the menu of a mark on the stage, and chooses an item and then those of its submenus. */

@@ -8,6 +8,7 @@ import {
   byRole,
   cancelDialog,
   click,
+  drawn,
   emptyProfile,
   expectAbsent,
   expectText,
@@ -162,7 +163,7 @@ test('a deleted topic and its successor are drawn and reproduced apart', async (
   await press('ArrowLeft');
   await expectText('caption', 'The topic is deleted.');
   await expectText('stage', 'No replica');
-  expect(textOf(await find('stage'))).not.toContain('unknown');
+  await expect.poll(() => drawn().map(textOf).join()).not.toContain('unknown');
   await press('ArrowLeft');
   await expectText('stage', 'min.insync.replicas unknown');
 

@@ -38,11 +38,7 @@ test('what a line does not give is drawn as unknown', () => {
   );
   const scene = defined(scenes[0]);
   expect(wordsOf(scene)).toEqual(
-    expect.arrayContaining([
-      'ISR: unknown',
-      'min.insync.replicas unknown',
-      'Ends at 90',
-    ]),
+    expect.arrayContaining(['ISR: unknown', 'min.insync.replicas unknown', 'Ends at 90']),
   );
   expect(scene.enclosures).toEqual([]);
   expect(scene.marks.filter(({ name }) => /committed|flag|tick/.test(name))).toEqual([]);
