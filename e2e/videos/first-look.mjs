@@ -9,16 +9,12 @@ export default {
     const button = (name) => page.getByRole('button', { name, exact: true });
     const onStage = (name) => page.getByTestId('stage').getByRole('button', { name }).first();
     const slider = page.getByRole('slider', { name: 'Timeline' });
-    const chooseMore = async (name) => {
-      await tour.click(button('More actions'), '“⋯”');
-      await tour.click(button(name), `“${name}”`);
-    };
 
     await tour.chapter('The stage');
     await tour.point({ locator: onStage(/^Broker 1,/), x: 0.3, y: 0.4 });
     await tour.say('Each broker has a row for the records in its log. The leader has a crown.');
     await tour.point(onStage(/^In-sync replicas/));
-    await tour.say('The blue outline encloses the in-sync replicas, the ISR.');
+    await tour.say('The green outline encloses the in-sync replicas, the ISR.');
     await tour.point(onStage(/^The controller is running/));
     await tour.say('The controller stores the leader, the leader epoch and the ISR.');
 
@@ -56,9 +52,6 @@ export default {
     await tour.say('Now it explains the state of broker 3.');
 
     await tour.chapter('More detail');
-    await chooseMore('Show the internals');
-    await tour.say('The internals are the metadata log, the epochs, the sessions and the timers.');
-    await chooseMore('Hide the internals');
     await tour.press('s');
     await tour.say('The space-time view has a line for each node and an arrow for each message.');
     await tour.press('s');

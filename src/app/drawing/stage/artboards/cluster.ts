@@ -10,6 +10,7 @@ import {
 import type { ClusterContent, Column, Tile } from '../content/cluster';
 import type { Request } from '../content/content';
 import {
+  card as cardMark,
   crown,
   diskSign,
   hollowCrown,
@@ -32,7 +33,7 @@ import { ruleMarks } from './rule-card';
 import { linkSign, type CardBoxes } from './wires';
 
 /** Where the producer's controls stand, beside its card. */
-const PRODUCER_CONTROLS = { x: 12, y: 558, width: 156, height: 104 };
+const PRODUCER_CONTROLS = { x: 14, y: 560, width: 152, height: 104 };
 
 export function clusterPicture(
   content: ClusterContent,
@@ -56,7 +57,7 @@ export function clusterPicture(
   const left = room.x + art.cluster.headWidth + (place === 'beside' ? BESIDE : 0);
   // The end of each row is kept for its link's sign and its requests.
   const end = art.cards === null ? 4 : 32 * k;
-  const pitch = Math.min(260 * k, (rightOf(room) - end - left) / columns.length);
+  const pitch = Math.min(320 * k, (rightOf(room) - end - left) / columns.length);
   const tileAt = (column: number, broker: unknown): Box => {
     const { y, height } = grow(rowAt(broker), -Math.min(13 * k, base * 0.11));
     const inset = Math.min(6 * k, pitch * 0.06);
@@ -121,6 +122,15 @@ export function clusterPicture(
   if (boxes !== null)
     marks.push(
       ...cards.marks,
+      ...(hasProducerControls
+        ? [
+            cardMark(
+              art,
+              { key: 'producer controls', ...ORIGIN },
+              { box: grow(PRODUCER_CONTROLS, 4) },
+            ),
+          ]
+        : []),
       ...(content.rule && boxes.rule ? ruleMarks(content.rule, boxes.rule, art) : []),
       ...content.links.flatMap((link) => {
         const sign = { ...endOf(link.broker), y: rowAt(link.broker).y + radius * 0.6 };
@@ -210,7 +220,7 @@ function headingMarks(
 /** A large tile has its role above its newest records. A smaller one has only its crown and the records that fit. */
 function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard): readonly Mark[] {
   const { k, small } = art;
-  const { broker, role, inIsr, disk } = tile;
+  const { broker, role, inIsr, disk, rank } = tile;
   const at = (part: string, point: Point) => ({
     key: `${part} ${name} ${broker}`,
     x: point.x,
@@ -247,7 +257,11 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
     opens: name,
     isQuiet: true,
   });
-  const wordsRoom = (hasDisk ? diskX - 1.2 * small : rightOf(box) - 2) - wordsX;
+  const hasRank = rank !== null && hasLine && !hasDisk && box.width >= 4.5 * small;
+  const cornerX = hasDisk
+    ? diskX - 1.2 * small
+    : rightOf(box) - (hasRank ? inset + widthOf(rank, small) : 2);
+  const wordsRoom = cornerX - wordsX;
   return [
     inIsr
       ? inSyncTile(art, { ...at('tile', box), target }, { box: own, leads: role === 'leader' })
@@ -269,6 +283,13 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
               weight: role === 'leader' ? 700 : 500,
               room: wordsRoom,
             }),
+          ]),
+        ]
+      : []),
+    ...(hasRank
+      ? [
+          label(art, at('rank', { x: cornerX, y: lineY }), [
+            text(rank, ORIGIN, small, { fill: 'ink2' }),
           ]),
         ]
       : []),
@@ -331,7 +352,7 @@ function routeIn(
         box.y > y
           ? gap(card === null ? middle(box).x : Infinity)
           : card === null
-            ? { x: rightOf(box) - size.width / 2, y: bottomOf(box) + size.height * 0.2 }
+            ? { x: (client === 'consumer' ? 4 : 2) * size.width, y: bottomOf(box) + size.height }
             : gap(Infinity),
       ];
     },
