@@ -1,7 +1,7 @@
 /**
  * Draws every step of the course and of some random runs, several to a PNG file:
  *
- *     npm run contact-sheet -- [--artboard tall] [--dark] [--lang zh] [--every 3] [SCENARIO | BROKERS-SEED]...
+ *     npm run contact-sheet -- [--artboard tall] [--dark] [--lang CODE] [--every 3] [SCENARIO | BROKERS-SEED]...
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
