@@ -58,7 +58,7 @@ function flightsAt(track: TrackHandle, index: FrameIndex): readonly Flight[] {
 }
 
 /** Whether an event is the result of comparing MiniKafka's conditions for the ISR. */
-export function isRefresh(event: SimulationEvent): boolean {
+function isRefresh(event: SimulationEvent): boolean {
   const isOfIsr = event.type === 'IsrChanged' || event.type === 'IsrUnchanged';
   return isOfIsr && (event.cause === 'refresh' || event.cause === 'fetch');
 }
