@@ -160,6 +160,8 @@ describe('an exercise', () => {
 
   async function call(...names: readonly string[]): Promise<void> {
     for (const name of names) {
+      // A broker's calls appear when it is clicked.
+      if (name === 'remove_from_isr(2)') await click('broker-2');
       await click(button(name));
       await press('End');
     }
