@@ -124,7 +124,7 @@ function lineMark(line: CardLine, at: number, room: Box, { name, box, art }: Car
           { ...room, x: 0, y: 0 },
           { testId: 'card-line', order: ORDER[name], group: name },
         );
-  const paint = tone === 'bad' ? { stroke: 'bad-mark', strokeWidth: 1.5, dash: '3 3.5' } : {};
+  const paint = line.isLost ? { stroke: 'bad-mark', strokeWidth: 1.5, dash: '3 3.5' } : {};
   return label(art, { key: `${name} line ${at}`, x: box.x + room.x, y: box.y + room.y, target }, [
     rect({ x: 0, y: 0, width, height: side }, 7 * k, {
       fill: tone === 'plain' ? 'well' : `${tone}-bg`,

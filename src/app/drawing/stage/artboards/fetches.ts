@@ -184,8 +184,10 @@ function carrierMarks(
     sign: record === null ? fetch.sign : '',
     epoch: record === null ? fetch.epoch : null,
   };
+  // In its slot, a fetch must leave the link's sign in view.
+  const widest = stop === 0 ? Math.max(grid.pitch, 3.7 * small) : Infinity;
   const pill = {
-    width: low >= small + 2 ? fetchWidth(look, art) : isAtEdge ? low : 1.8 * low,
+    width: low >= small + 2 ? Math.min(widest, fetchWidth(look, art)) : isAtEdge ? low : 1.8 * low,
     height: low,
   };
   const size = record !== null && stop === 0 ? slot : pill;

@@ -126,6 +126,7 @@ function lostLines({ lost, produceRequests, view, cluster }: FrameData): readonl
       text: isSentOnly ? t().sentAndLost : t().lost,
       tone: 'bad',
       order: -1,
+      isLost: true,
       ...(first !== undefined &&
         cluster === undefined && {
           selection: { kind: 'request', request: first.request },

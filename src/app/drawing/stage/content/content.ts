@@ -123,6 +123,7 @@ export interface CardLine extends Words, Partial<Selectable> {
   /** A record's value, a range of values or a number. */
   readonly chip: string;
   readonly order: number;
+  readonly isLost?: true;
   /** The name of an error, which a large card shows under the line. */
   readonly error?: string | undefined;
 }
