@@ -107,7 +107,9 @@ test('a settings error disappears when the form changes or a newer message appea
   await find('failure');
   await cancelDialog();
   await press('u');
-  await expectText('message', 'nothing happens until the next command');
+  await expect
+    .poll(() => document.querySelector('[data-testid="message"]:not(svg *)')?.textContent)
+    .toContain('nothing happens until the next command');
   await expectAbsent('failure');
 });
 

@@ -14,7 +14,7 @@ export const on = (broker: number, ...items: (string | RegExp)[]): Action => [
   `broker-${broker}`,
   ...items,
 ];
-export const produce = (acks: string): Action => ['producer-card', new RegExp(`acks=${acks}$`)];
+export const produce = (acks: string): Action => ['producer', new RegExp(`acks=${acks}$`)];
 export const crash = (broker: number) => on(broker, /^Crash broker/);
 export const pause = (broker: number) => on(broker, /^Pause/);
 export const isolate = (broker: number) => on(broker, /^Isolate/);
@@ -23,9 +23,9 @@ export const produceTo = (broker: number, acks: string) =>
   on(broker, /^Produce to this/, new RegExp(`acks=${acks}$`));
 export const shutDown = (broker: number) => on(broker, /^Shut down/);
 export const restart = (broker: number) => on(broker, 'Restart');
-export const electPreferred: Action = ['controller-card', /^Elect the preferred/];
+export const electPreferred: Action = ['controller', /^Elect the preferred/];
 export const disconnectFromLeader = on(2, /^Disconnect from/, 'Broker 1');
-export const sendRecord: Action = ['producer-card', /^Send/];
+export const sendRecord: Action = ['producer', /^Send/];
 
 export const RIGHT = '✓ Right move.';
 

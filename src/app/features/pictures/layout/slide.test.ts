@@ -5,7 +5,7 @@ import { slideLayout } from './slide';
 const SENTENCE = 'The follower fetches offset 3, so the leader knows that it has offsets 0 to 2. ';
 
 test('without a caption, a slide is only the stage', () => {
-  expect(slideLayout(null)).toEqual({ width: 1280, height: 520, lines: [] });
+  expect(slideLayout(null)).toEqual({ width: 1280, height: 540, artboard: 'slide', lines: [] });
 });
 
 test('the first sentence is the headline of a 16:9 slide', () => {
