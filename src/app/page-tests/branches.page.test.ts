@@ -1,6 +1,7 @@
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import {
+  all,
   button,
   byRole,
   cancelDialog,
@@ -108,7 +109,7 @@ test('a settings error disappears when the form changes or a newer message appea
   await cancelDialog();
   await press('u');
   await expect
-    .poll(() => document.querySelector('[data-testid="message"]:not(svg *)')?.textContent)
+    .poll(() => textOf(all('message').find((each) => each.closest('svg') === null)))
     .toContain('nothing happens until the next command');
   await expectAbsent('failure');
 });
