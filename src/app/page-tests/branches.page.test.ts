@@ -1,6 +1,7 @@
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import {
+  all,
   button,
   byRole,
   cancelDialog,
@@ -107,7 +108,9 @@ test('a settings error disappears when the form changes or a newer message appea
   await find('failure');
   await cancelDialog();
   await press('u');
-  await expectText('message', 'nothing happens until the next command');
+  await expect
+    .poll(() => textOf(all('message').find((each) => each.closest('svg') === null)))
+    .toContain('nothing happens until the next command');
   await expectAbsent('failure');
 });
 
