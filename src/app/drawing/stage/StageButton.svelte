@@ -84,6 +84,7 @@
     aria-pressed={link === undefined && opens === undefined ? isSelected : undefined}
     data-control={link && linkControlId(link.broker, link.peer)}
     data-group={group}
+    data-selects={selection?.kind}
     data-testid={testId}
     {onclick}
     {onkeydown}

@@ -31,6 +31,14 @@
   const { session, commands, controls, selector, player, notify } = context;
   const frame = $derived(session.moment && shownFrame(session.moment));
 
+  /** WCAG 2.2 asks for targets of this size. On a small stage, the buttons take their gaps first, and then more room. */
+  const LEAST_SIDE_PX = 24;
+  const side = $derived(Math.max(LEAST_SIDE_PX, CONTROL.side * scale));
+  const pitch = $derived((CONTROL.side + CONTROL.gap) * scale);
+  const gap = $derived(Math.max(0, pitch - side));
+  const widthOf = ({ box }: ControlPlace): number =>
+    ((box.width + CONTROL.gap * scale) * (side + gap)) / pitch - gap;
+
   const things = $derived(places.map(({ key }) => key).join());
   const lines = $derived.by(() => {
     const { kinds, nextRequest } = controls;
@@ -137,8 +145,8 @@
 <div
   class={['controls', { quiet: isQuiet }]}
   data-testid="controls"
-  style:--side="{CONTROL.side * scale}px"
-  style:--gap="{CONTROL.gap * scale}px"
+  style:--side="{side}px"
+  style:--gap="{gap}px"
   style:--type="{Math.max(11, 15 * scale)}px"
   onpointerout={() => (isQuiet = false)}
 >
@@ -151,7 +159,7 @@
         aria-label={capitalized(t().controlsOf(aboutThing(key).name))}
         style:--x="{place.box.x}px"
         style:--y="{place.box.y}px"
-        style:--width="{place.box.width}px"
+        style:--width="{widthOf(place)}px"
         style:--height="{place.box.height}px"
         {@attach key === controls.opened && holdFocus}
       >

@@ -51,7 +51,7 @@
   /** A wire is pointed at by its handle. */
   function pointedControl(): Element | null {
     const control = document.querySelector(`[data-control="${pointedId}"]`);
-    return control?.querySelector('.sign') ?? control;
+    return control?.querySelector(':scope > rect') ?? control;
   }
 </script>
 

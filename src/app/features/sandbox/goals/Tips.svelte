@@ -10,7 +10,7 @@
 
   const SEEN_KEY = 'isrscope.seenTips';
   const TIPS = {
-    message: '[data-in-flight] > :is([data-state=moving], [data-state=held]) [role=button]',
+    message: '[data-selects=message]',
     fault: '[data-testid=fault-bar]',
   };
   type Tip = keyof typeof TIPS;
