@@ -149,5 +149,11 @@ test('a guess makes way for the error that answers it @rest', async ({ simulator
   await expect(simulator.stage.getByTestId('isr')).toHaveAccessibleName(/In-sync replicas: 1;/);
   const guess = await boxOf(page.getByTestId('ghost').locator('rect'));
   const error = await boxOf(simulator.stage.locator('text', { hasText: 'NOT_ENOUGH_REPLICAS' }));
-  expect(guess.y > error.y + error.height || guess.right < error.x).toBe(true);
+  const gaps = [
+    guess.top - error.bottom,
+    error.top - guess.bottom,
+    error.left - guess.right,
+    guess.left - error.right,
+  ];
+  expect(Math.max(...gaps)).toBeGreaterThan(0);
 });

@@ -169,7 +169,9 @@ test.describe('on plain HTTP', () => {
 
     const frame = await second.frame();
     await second.page.getByRole('button', { name: 'Share' }).click();
-    await expect(second.page.getByTestId('message')).toContainText('was copied');
+    await expect(second.page.locator('[role="status"][data-testid="message"]')).toContainText(
+      'was copied',
+    );
     await second.open('#/kafka/slow-follower');
     await second.page.keyboard.press('ControlOrMeta+v');
     await expect(second.title).toContainText('Branch 2');

@@ -39,7 +39,7 @@ for (const width of [1366, 320]) {
 test('the legend lists only what is on the stage @rest', async ({ simulator, page }) => {
   const legend = page.getByRole('dialog', { name: 'Legend' });
   const marks = [
-    'The receiver compares',
+    'A request to or from the controller',
     'A hexagon is',
     'only in the direction',
     'in-sync replicas',
@@ -50,7 +50,7 @@ test('the legend lists only what is on the stage @rest', async ({ simulator, pag
   ] as const) {
     await simulator.open(`#/kafka/${frame}`);
     await page.getByRole('button', { name: 'Legend' }).click();
-    await expect(legend).toContainText('A fetch.');
+    await expect(legend).toContainText('A follower’s fetch.');
     const text = await legend.innerText();
     expect(marks.filter((words) => text.includes(words))).toEqual(listed);
     expect(text).not.toContain('A disk');
@@ -80,7 +80,7 @@ test('a search for a look marks its entry in view', async ({ simulator, page }) 
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open('#/library');
   for (const [query, entry] of [
-    ['orange boxes', 'Amber means'],
+    ['orange bars', 'holds the high watermark back'],
 
     ['hollow bar', 'does not wait for this follower'],
   ] as const) {

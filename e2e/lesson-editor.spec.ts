@@ -133,7 +133,9 @@ test('a sandbox run becomes a lesson that is shared, presented, embedded and rec
   await simulator.press('End');
   await simulator.stage.getByRole('button', { name: /^Broker 2/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
-  await expect(page.getByTestId('message')).toContainText('added to the lesson');
+  await expect(page.locator('[role="status"][data-testid="message"]')).toContainText(
+    'added to the lesson',
+  );
   await editor.getByRole('button', { name: 'Mark a step here' }).click();
   await editor.getByLabel('Caption').fill('Broker 2 is gone.');
   await expect(simulator.captionText).toContainText('Broker 2 is gone.');

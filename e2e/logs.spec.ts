@@ -27,7 +27,7 @@ test('a pasted incident is explained step by step, on a desktop and on a phone @
 
   await page.keyboard.press('ArrowRight');
   await expect(simulator.caption).toContainText('The leader removes brokers 7 and 8 from the ISR.');
-  await expect(simulator.stage.locator('svg.stage')).toHaveAccessibleName(/In-sync replicas: 6;/);
+  await expect(simulator.stage.locator('svg.stage')).toHaveAccessibleName(/ISR: 6\./);
   await expect(page.getByTestId('source-line').first()).toContainText(
     /Pasted text, line 5.*Shrinking ISR/s,
   );

@@ -136,7 +136,9 @@ test('a presentation has its own keys', async ({ simulator, page }) => {
     });
     await present(simulator, `${EXPERIMENT}/refuse`);
     await page.keyboard.press('o');
-    await expect(page.getByTestId('message')).toContainText('blocked the presenter view');
+    await expect(page.locator('[role="status"][data-testid="message"]')).toContainText(
+      'blocked the presenter view',
+    );
     await page.keyboard.press('o');
     await expect(audienceCaption(page)).toContainText('the same write would have been accepted');
   });

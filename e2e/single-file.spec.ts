@@ -154,7 +154,7 @@ test('a user’s talk keeps its texts, its picture and its lesson @rest', async 
 
   await simulator.press('PageDown');
   await slide(page).getByRole('link').click();
-  await expect(page.getByTestId('message')).toContainText(LACKS_PAGE);
+  await expect(page.locator('[role="status"][data-testid="message"]')).toContainText(LACKS_PAGE);
 
   await test.step('a second start adds no second talk', async () => {
     const again = new SimulatorPage(await page.context().newPage());
@@ -198,11 +198,15 @@ test('without storage, a talk is presented and says so @rest', async ({ simulato
   });
   await open(simulator, saved(await withSubject(template(), ownTalk())));
   await expect(slide(page)).toContainText('Mine');
-  await expect(page.getByTestId('message')).toContainText('Browser storage is full or unavailable');
+  await expect(page.locator('[role="status"][data-testid="message"]')).toContainText(
+    'Browser storage is full or unavailable',
+  );
   await simulator.press('PageDown');
   await expect(audienceCaption(page)).not.toBeEmpty();
   await simulator.press('o');
-  await expect(page.getByTestId('message')).toContainText('The presenter view cannot connect');
+  await expect(page.locator('[role="status"][data-testid="message"]')).toContainText(
+    'The presenter view cannot connect',
+  );
 });
 
 test('no link in isrscope.html is dead @rest', async ({ simulator, page }) => {
@@ -230,7 +234,9 @@ test('no link in isrscope.html is dead @rest', async ({ simulator, page }) => {
         continue;
       }
       await page.locator(`a[href="${href}"]`).first().dispatchEvent('click');
-      await expect(page.getByTestId('message'), href).toContainText(LACKS_PAGE);
+      await expect(page.locator('[role="status"][data-testid="message"]'), href).toContainText(
+        LACKS_PAGE,
+      );
       diverted += 1;
     }
   }
