@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
+import { chunk } from 'es-toolkit';
 import { COURSE } from '#content/course/order';
 import { MESSAGE_KEYWORDS } from '#tools/logs/known-messages/match';
 import { violationsInBothThemes } from './axe';
@@ -76,10 +77,13 @@ test('without scripts, every page is reached from the home page, and is small an
 test('a lesson’s figures have their epochs on a phone too @rest', () => {
   const labelled = COURSE.flatMap((id) =>
     allOf(fileAt(`learn/${id}/`).toString(), /(<figure.*?<\/figure>)/gs).flatMap((figure, at) => {
-      const [wide, narrow] = allOf(figure, /(<svg [^>]*class="stage.*?<\/svg>)/gs).map((svg) =>
+      const drawings = allOf(figure, /(<svg [^>]*class="stage.*?<\/svg>)/gs).map((svg) =>
         EPOCH_ON_RECORD.test(svg),
       );
-      return wide === true ? [{ id, at, narrow }] : [];
+      // A figure with a question has a second pair of drawings.
+      return chunk(drawings, 2).flatMap(([wide, narrow]) =>
+        wide === true ? [{ id, at, narrow }] : [],
+      );
     }),
   );
   expect(labelled.length).toBeGreaterThan(10);

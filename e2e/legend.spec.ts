@@ -82,6 +82,7 @@ test('a search for a look marks its entry in view', async ({ simulator, page }) 
   for (const [query, entry] of [
     ['orange bars', 'holds the high watermark back'],
 
+    ['hatched', 'An outlined record'],
     ['hollow bar', 'does not wait for this follower'],
   ] as const) {
     await page.getByRole('searchbox').fill(query);

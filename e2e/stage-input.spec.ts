@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { boxOf } from './box-of';
+import { openMenuOf } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
 const button = (page: Page, name: string | RegExp) =>
@@ -19,21 +20,31 @@ test('the first wire is the stage’s first tab stop, right after the top bar @r
   await expect(button(page, 'More actions')).toBeFocused();
 });
 
-test('the focus follows a broker’s wires when their signs merge and part @rest', async ({
+test('the focus stays on a wire that is toggled, and on the stage when a sign vanishes @rest', async ({
   simulator,
   page,
 }) => {
   await simulator.stayPausedAfterActions();
   await simulator.open('#/sandbox');
-  const focused = simulator.stage.locator(':focus');
+  const focused = simulator.stage.locator('[role="button"]:focus');
   await button(page, 'Disconnect broker 3 from broker 1').press('Enter');
-  await expect(focused).toHaveAccessibleName(/^Reconnect/);
-  await button(page, /^Disconnect broker (2 from broker 3|3 from broker 2)$/).press('Enter');
-  await expect(focused).toHaveAccessibleName(/^Reconnect .*broker 3/);
+  await expect(focused).toHaveAccessibleName('Reconnect broker 3 to broker 1');
   await button(page, 'Disconnect broker 3 from the controller').press('Enter');
   await expect(focused).toHaveAccessibleName(/^Reconnect broker 3/);
   await simulator.press('Enter');
-  await expect(focused).toHaveAccessibleName(/^Disconnect .*broker 3/);
+  await expect(focused).toHaveAccessibleName('Disconnect broker 3 from the controller');
+
+  // The cluster view has one sign for all of a broker's faults, and none without a fault.
+  await simulator.open('#/sandbox/cluster');
+  await openMenuOf(simulator, 'broker-3');
+  await page
+    .getByRole('menuitem', { name: /^Isolate/ })
+    .first()
+    .click();
+  const sign = button(page, /^Reconnect broker 3/);
+  await sign.press('Enter');
+  await expect(sign).toHaveCount(0);
+  await expect(focused).toHaveCount(1);
 });
 
 test('the focus stays on the stage when its message is delivered @rest', async ({ simulator }) => {
