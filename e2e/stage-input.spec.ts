@@ -41,7 +41,7 @@ test('the focus stays on a wire that is toggled, and on the stage when a sign va
     .getByRole('menuitem', { name: /^Isolate/ })
     .first()
     .click();
-  const sign = button(page, /^Reconnect broker 3/);
+  const sign = button(page, 'Restore all connections of broker 3');
   await sign.press('Enter');
   await expect(sign).toHaveCount(0);
   await expect(focused).toHaveCount(1);
