@@ -71,7 +71,7 @@ test('a presentation has its own keys', async ({ simulator, page }) => {
     await expect(question).toContainText('What happens to the request?');
     expect(await page.getByTestId('stage').boundingBox()).toEqual(before);
     const box = await question.boundingBox();
-    expect(box?.y).toBeCloseTo(520, -1);
+    expect(box?.y).toBeCloseTo(540, -1);
     expect(box?.height).toBeCloseTo(200, -1);
     await page.keyboard.press('PageDown');
     await expect(question).toBeHidden();

@@ -77,7 +77,7 @@ async function walk(
       if (showsSlide()) return { top: -1, bottom: height + 1, left: -1, right: width + 1 };
       if (!small) {
         const isTryIt = document.querySelector('[data-testid="try-it"]') !== null;
-        const stageBottom = (height * (isTryIt ? 548 : 520)) / 720;
+        const stageBottom = (height * (isTryIt ? 548 : 540)) / 720;
         return {
           top: drawn ? -1 : stageBottom - 1,
           bottom: drawn ? stageBottom + 1 : height,

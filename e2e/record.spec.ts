@@ -201,7 +201,7 @@ test('a clip takes its steps by name, and can show the stage alone @rest', async
   expect(unknown.text).toContain('“start”, “append”, “shrink”');
   expectSuccess(await record([...clip, '--to', 'shrink']));
   const name = join(folder, 'shrink-recover-fence.append-to-shrink.stage');
-  expect(PNG.sync.read(readFileSync(`${name}.png`))).toMatchObject({ width: 1280, height: 520 });
+  expect(PNG.sync.read(readFileSync(`${name}.png`))).toMatchObject({ width: 1280, height: 540 });
   expect(readFileSync(`${name}.chapters.vtt`, 'utf8').match(/-->/g)).toHaveLength(2);
 });
 

@@ -90,10 +90,10 @@ async function differing(page: Page, one: string, other: string): Promise<number
           const image = new Image();
           image.src = address;
           await image.decode();
-          const canvas = new OffscreenCanvas(1280, 520);
+          const canvas = new OffscreenCanvas(1280, 540);
           const context = canvas.getContext('2d');
           context?.drawImage(image, 0, 0);
-          return context?.getImageData(0, 0, 1280, 520).data ?? new Uint8ClampedArray();
+          return context?.getImageData(0, 0, 1280, 540).data ?? new Uint8ClampedArray();
         }),
       );
       if (first === undefined || second === undefined) throw new Error('no pictures');
@@ -115,7 +115,7 @@ async function audienceStage(simulator: SimulatorPage, step: string): Promise<st
   await simulator.open(`#/minikafka/shrink-recover-fence/${step}`);
   await simulator.page.keyboard.press('p');
   await simulator.page.waitForFunction(
-    () => document.querySelector('svg.stage')?.clientHeight === 520,
+    () => document.querySelector('svg.stage')?.clientHeight === 540,
   );
   // The font may load after the first paint.
   await simulator.page.waitForFunction(() =>
@@ -128,7 +128,7 @@ async function audienceStage(simulator: SimulatorPage, step: string): Promise<st
     ))
       node.style.visibility = 'hidden';
   });
-  const clip = { x: 0, y: 0, width: 1280, height: 520 };
+  const clip = { x: 0, y: 0, width: 1280, height: 540 };
   const png = await simulator.page.screenshot({ clip });
   await simulator.page.keyboard.press('p');
   await simulator.idle();
@@ -294,5 +294,5 @@ test('a GIF of the current step can show the stage alone @rest', async ({ simula
     'shrink-recover-fence.append.stage.gif',
   );
   await expect(dialog.getByRole('img')).toHaveJSProperty('naturalWidth', 1280);
-  await expect(dialog.getByRole('img')).toHaveJSProperty('naturalHeight', 520);
+  await expect(dialog.getByRole('img')).toHaveJSProperty('naturalHeight', 540);
 });
