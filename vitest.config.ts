@@ -18,7 +18,7 @@ const CORE_TESTS = [
   'src/engine/**/*.test.ts',
   'src/worker/storage/*.test.ts',
   // The four animations.
-  'src/app/drawing/stage/layout/{animations,motion}.test.ts',
+  'src/app/drawing/stage/animations.test.ts',
   // Playback and scrubbing.
   'src/app/run/{scrubbing,run-player,motion}.test.ts',
 ];

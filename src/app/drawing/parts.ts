@@ -7,7 +7,6 @@ export type { Wording } from './stage/content/attention';
 export type { CardLine, Content, Row, RuleCard, Words } from './stage/content/content';
 export { factCard } from './stage/content/rule-card';
 export { offsetBar, RECORDS } from './stage/marks/logs';
-export type { Mark } from './stage/marks/mark';
 export { widthOf } from './stage/marks/shapes';
 export { marksBetween } from './stage/motion/between';
 export { movementsOn, type Movement } from './stage/motion/movement';

@@ -25,12 +25,14 @@ async function disconnect(...links: readonly string[]): Promise<void> {
 
 const FOLLOWERS = ['broker 2 from broker 1', 'broker 3 from broker 1'];
 
-test('one click restores the links that share a sign, and one Undo takes it back', async () => {
+test('each follower’s wire has its own sign, and one Undo takes a click on it back', async () => {
   await disconnect(...FOLLOWERS);
-  await click(button('Restore all connections of broker 1'));
-  await expectAbsent('link-cut');
+  await click(button('Reconnect broker 2 to broker 1'));
+  await button('Disconnect broker 2 from broker 1');
+  expect(all('link-cut')).toHaveLength(1);
   await click(button(/^Undo: /));
-  await button('Restore all connections of broker 1');
+  await button('Reconnect broker 2 to broker 1');
+  expect(all('link-cut')).toHaveLength(2);
 });
 
 test('a shared sign restores one link if its broker has another faulty link', async () => {

@@ -279,7 +279,12 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
       ? [
           label(art, at('role', { x: wordsX, y: lineY }), [
             text(tile.label, ORIGIN, small, {
-              fill: role === 'deposed' ? 'warn' : inIsr ? 'ok' : 'ink2',
+              fill:
+                role === 'deposed' || (inIsr && role === 'offline')
+                  ? 'warn'
+                  : inIsr
+                    ? 'ok'
+                    : 'ink2',
               weight: role === 'leader' ? 700 : 500,
               room: wordsRoom,
             }),

@@ -168,7 +168,7 @@ function backButton(name: string, { art, rows }: Grid): Mark {
   ]);
 }
 
-/** A rejection is seen with its rule, and a truncation with the rows of both logs. */
+/** A rejection's close-up has its rule, and the request if that is near. A truncation's has the rows of both logs. */
 function closeUpOf(
   content: Content,
   grid: Grid,
@@ -189,7 +189,12 @@ function closeUpOf(
   return {
     comparison:
       target && rule && content.rule
-        ? [rule, { ...target.box, x: x + target.box.x, y: y + target.box.y }]
+        ? [
+            rule,
+            ...(y > grid.art.height / 2
+              ? [{ ...target.box, x: x + target.box.x, y: y + target.box.y }]
+              : []),
+          ]
         : [],
     truncation: [...truncated, ...leader].map(({ box }) => ({
       ...box,

@@ -84,7 +84,7 @@ export function targetOf(
   return {
     selection,
     description,
-    box: 'x' in area ? area : boxAt(ORIGIN, { width: area.width, height: area.height }),
+    box: 'y' in area ? area : boxAt(ORIGIN, { width: area.width, height: area.height }),
     ...more,
   };
 }

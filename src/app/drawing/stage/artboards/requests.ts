@@ -50,7 +50,7 @@ export function routeOf(request: Request, grid: Grid, cards: CardBoxes): Route |
     return { way: [...wire, inside], requester: 2, receiver: 3, size: small };
   }
   if (cards.controller === undefined || ![requester, receiver].includes('controller')) return null;
-  const size = card === null ? small : art.request;
+  const size = card === null ? small : { width: art.request.width, height: art.request.height };
   const front = card === null ? { x: art.railX, y: rest.y } : rest;
   const inside = { ...front, y: cards.controller.y + cards.controller.height / 2 };
   if (row === undefined)

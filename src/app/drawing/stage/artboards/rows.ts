@@ -34,7 +34,7 @@ export interface Grid {
   readonly slotX: (offset: Offset) => number;
 }
 
-export function densityOf({ densities }: Artboard, brokers: number): Density {
+function densityOf({ densities }: Artboard, brokers: number): Density {
   return densities[brokers <= 3 ? 0 : brokers === 4 ? 1 : 2];
 }
 

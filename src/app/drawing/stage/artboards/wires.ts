@@ -56,7 +56,7 @@ export function stubY({ y, box }: PlacedRow, { request, k }: Artboard): number {
     : Math.max(box.y + 4 * k, Math.min(y, request.rest.y - request.height / 2 - 14 * k));
 }
 
-export function signRadius({ art, rows }: Grid): number {
+function signRadius({ art, rows }: Grid): number {
   return Math.min(Math.max(9, 13 * art.k), (rows[0]?.base ?? 0) / 2 + 1);
 }
 

@@ -23,7 +23,7 @@ export function rangeText(values: readonly RecordValue[], count = values.length)
   return count === 1 ? `${first}` : `${first}${count === 2 ? ',' : '–'}${last}`;
 }
 
-export function requestOutcome(frame: FrameData, request: TrackedProduce): Words {
+function requestOutcome(frame: FrameData, request: TrackedProduce): Words {
   const { status, duplicate } = request;
   if (status === 'pending') {
     if (request.batch === undefined) return { text: t().sending, tone: 'plain' };
@@ -42,7 +42,7 @@ export function requestOutcome(frame: FrameData, request: TrackedProduce): Words
   return { text: status === 'lost' ? t().lost : t().rejected, tone: 'bad' };
 }
 
-export function recordOutcome(frame: FrameData, { state, offset }: ProducedRecordView): Words {
+function recordOutcome(frame: FrameData, { state, offset }: ProducedRecordView): Words {
   // With acks=0, the callback reports success without any response.
   const isSentOnly = offset === -1;
   if (state === 'lost') return { text: isSentOnly ? t().sentAndLost : t().lost, tone: 'bad' };
@@ -78,7 +78,12 @@ function writesOf(frame: FrameData): readonly Write[] {
         description: t().produceRequest(values.slice(0, 12).map(String).join(' '), acks, result),
       };
     });
-  const records = (view.clients?.producers ?? [])
+  const producers = view.clients?.producers ?? [];
+  // Only a write with acks=all waits for the ISR, whatever the producer has been set to since.
+  const hasLoweredAcks = producers.every(({ settings }) =>
+    ['0', '1'].includes(String(settings['acks'])),
+  );
+  const records = producers
     .flatMap(({ records: newest, oldestPending, lastFailure }) => {
       // A failure stays until it has left the newest records and a later write is acknowledged.
       const hasRecovered = newest.some(({ state }) => state === 'acknowledged');
@@ -91,6 +96,8 @@ function writesOf(frame: FrameData): readonly Write[] {
     .sort((one, other) => one.id - other.id)
     .map((record): Write => {
       const outcome = recordOutcome(frame, record);
+      const formerAcks =
+        outcome.text === t().waitingForIsr && hasLoweredAcks ? t().sentWithAll : undefined;
       const place = cluster?.partitions[record.partition]?.name;
       const key = cluster?.keys.find(({ id }) => id === record.id)?.key;
       const route = key === undefined ? place : `${key} → ${place}`;
@@ -100,7 +107,7 @@ function writesOf(frame: FrameData): readonly Write[] {
         values: [record.value],
         error:
           record.exception ??
-          (record.state === 'retrying' ? (record.brokerError ?? undefined) : undefined),
+          (record.state === 'retrying' ? (record.brokerError ?? undefined) : formerAcks),
       };
     });
   return [...requests, ...records];

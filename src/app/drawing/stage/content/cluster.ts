@@ -22,6 +22,7 @@ import {
 import { flightsOf } from './flights';
 import { faultyLinksOf } from './links';
 import { clientCards, pointedCard } from './partition';
+import { isDown } from './replicas';
 import { ruleCardOf } from './rule-card';
 import { headOf } from './status';
 
@@ -119,12 +120,17 @@ function tilesOf(
   if (hidesLoss !== true) lost.push(...partition.produceRequests.lostValues);
   const namesPreferred = staging.lessonHighlights.includes('replicaList');
   return partition.replicas.map((replica, place) => {
-    const { brokerId, role, logDir = null, records, highWatermark } = replica;
+    const { brokerId, logDir = null, records, highWatermark } = replica;
+    const inIsr = partition.isr.includes(brokerId);
+    // A broker that is down stays in the ISR until the controller has noticed.
+    const isStale =
+      inIsr && view.brokers.some((each) => each.brokerId === brokerId && isDown(each));
+    const role = isStale ? 'offline' : replica.role;
     return {
       broker: brokerId,
       role,
-      label: roleText(role, namesPreferred && place === 0),
-      inIsr: partition.isr.includes(brokerId),
+      label: isStale ? t().stillInIsr : roleText(role, namesPreferred && place === 0),
+      inIsr,
       rank: namesPreferred ? t().rank(place + 1) : null,
       disk: logDir,
       records: records.map(({ offset, value, leaderEpoch }) => ({
@@ -132,7 +138,7 @@ function tilesOf(
         value: value ?? 'null',
         epoch: staging.coloursEpochs ? leaderEpoch : 0,
         state:
-          role !== 'leader' && lost.includes(value)
+          replica.role !== 'leader' && lost.includes(value)
             ? 'lost'
             : offset < highWatermark
               ? 'committed'
@@ -148,6 +154,12 @@ function controllerCard({ view }: FrameData, partitions: readonly PartitionSumma
   const count = (test: (partition: PartitionSummary) => boolean): string =>
     `${partitions.filter(test).length}`;
   const absence = absenceOf(view);
+  const isMistaken = partitions.some(
+    ({ health, experience }) => health === 'healthy' && experience !== health,
+  );
+  const healthy: Words = isMistaken
+    ? { text: t().looksHealthy, tone: 'plain' }
+    : { text: t().healthy, tone: 'ok' };
   const all: Omit<CardLine, 'order'>[] = [
     ...(absence === null ? [] : [{ ...absence, chip: '✗' }]),
     { chip: count(({ health }) => health === 'offline'), text: t().offline, tone: 'bad' },
@@ -157,7 +169,7 @@ function controllerCard({ view }: FrameData, partitions: readonly PartitionSumma
       text: t().underReplicated,
       tone: 'warn',
     },
-    { chip: count(({ health }) => health === 'healthy'), text: t().healthy, tone: 'ok' },
+    { chip: count(({ health }) => health === 'healthy'), ...healthy },
   ];
   const lines = all.filter(({ chip }) => chip !== '0').map((line, order) => ({ ...line, order }));
   return {

@@ -49,7 +49,7 @@ export function epochKnownBy(view: FrameView, broker: Broker): LeaderEpoch | nul
 }
 
 /** The registered leader, if it is up and knows that it leads. */
-export function actingLeader(view: FrameView): Broker | undefined {
+function actingLeader(view: FrameView): Broker | undefined {
   const broker = brokerOf(view, view.partition.leader);
   return broker !== undefined && roleOf(view, broker) === 'leader' ? broker : undefined;
 }

@@ -6,7 +6,7 @@ import type { Operator } from '#core/why';
 import { checkOf, decided } from '#engine/rule/checks';
 import type { Check, Decision, Relation, Verdict } from '#engine/rule/rule';
 import { deciderText, labelText, valueTexts, verdictText } from '#engine/rule/words';
-import { grouped } from '#i18n/words';
+import { capitalized, grouped } from '#i18n/words';
 import conditions from '#texts/conditions';
 import t from '#texts/rule-card';
 import type { FrameData } from '#worker/protocol/index';
@@ -73,12 +73,12 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
     frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);
   const isOpen =
     frame.isAsked === true || checked?.state === 'checking' || known < decision.checks.length;
+  const values = valuesOf(decision, { known, isOpen });
+  // Under several comparisons, a setting would seem to belong to the last.
+  const hasSetting = values.terms.length > 0 && isIntroduced(frame, 'logEndOffset');
   return {
-    ...valuesOf(decision, { known, isOpen }),
-    setting:
-      isIntroduced(frame, 'logEndOffset') && !hasConditions(decision)
-        ? (decision.settings.at(-1) ?? '')
-        : '',
+    ...values,
+    setting: hasSetting ? (decision.settings.at(-1) ?? '') : '',
     // That the leader waits or proposes would be an answer too.
     who: isOpen ? t().whatFollows : deciderText(decision),
     verdict: isOpen ? '?' : verdictText(decision.verdict),
@@ -137,7 +137,7 @@ function decisionOn({ check, message }: Flight): Decision | null {
   );
 }
 
-/** Whether the checks are MiniKafka's three conditions, which no one setting decides. */
+/** Whether the checks are MiniKafka's three conditions. */
 function hasConditions({ decider, checks, verdict }: Decision): boolean {
   return (
     decider === 'cluster' && checks.length === ISR_CONDITIONS.length && verdict.kind !== 'lost'
@@ -187,14 +187,19 @@ function lineOf(
   condition: (typeof ISR_CONDITIONS)[number] | undefined,
   isKnown: boolean,
 ): Words {
-  const sign = check.isMet ? '✓' : '✗';
-  if (!('left' in check)) return { text: `${sign} ${labelText(check)}`, tone: 'plain' };
+  if (!('left' in check))
+    return { text: t().answer(capitalized(labelText(check)), check.isMet), tone: 'plain' };
   const [left, right] = valueTexts(check);
-  const numbers = `${left} ${isKnown ? SIGNS[check.operator] : '?'} ${right}`;
+  const sign = isKnown ? SIGNS[check.operator] : '?';
   if (condition === undefined)
-    return { text: `${labelText(check.left)} ${numbers}`, tone: 'plain' };
+    return {
+      text: `${labelText(check.left)} ${left} ${sign} ${labelText(check.right)} ${right}`,
+      tone: 'plain',
+    };
   return {
-    text: `${isKnown ? sign : '·'} ${conditions()[condition]}: ${numbers}`,
+    text: `${t()
+      .answer(conditions()[condition], isKnown ? check.isMet : null)
+      .trim()} (${left} ${sign} ${right})`,
     tone: isKnown ? (check.isMet ? 'ok' : 'bad') : 'plain',
   };
 }

@@ -61,7 +61,7 @@ export function headOf(frame: FrameData, broker: Broker): Omit<Head, 'descriptio
     : BAD.includes(status.kind) || ('ms' in status && share === 1)
       ? 'bad'
       : 'warn';
-  const isMinor = ['follower', 'behind', 'outsideIsr', 'leads'].includes(status.kind);
+  const isMinor = ['leader', 'follower', 'behind', 'outsideIsr', 'leads'].includes(status.kind);
   return {
     broker: brokerId,
     status: (isMinor ? changeOf(frame, broker) : null) ?? { text: statusText(status), tone },

@@ -1,7 +1,6 @@
 import { range } from 'd3';
 import * as fc from 'fast-check';
 import type { Command } from '#core/command';
-import type { ClusterConfig } from '#core/config';
 import type { BrokerId } from '#core/ids';
 import { defined } from '#core/testing/defined';
 import { modelOf } from '#models/index';
@@ -13,9 +12,7 @@ import { openTrack } from '#models/load';
 import { framesWithPassages } from '#worker/frames/passages';
 import { scriptOf } from '#worker/frames/subject/script';
 import { sharedCommands } from '#worker/scenarios/lesson';
-import { subjectOf } from '#worker/frames/subject/subject';
-import type { FrameData, Subject } from '#worker/protocol/index';
-import type { Moment } from '../../../run/moment';
+import type { FrameData } from '#worker/protocol/index';
 
 /** Every frame of a scenario, optionally on other brokers or with other commands. */
 export async function framesOf(
@@ -53,38 +50,7 @@ export async function framesOf(
   if (partition !== undefined && track.partitionNames.length > 0)
     track = track.inPartition(partition);
   const all = track.frames({ from: 0, to: track.frameCount });
-  const frames = framesWithPassages(track, all, { script });
-  for (const data of frames) derivations.set(data, () => subjectOf(track, track.frame(data.index)));
-  return frames;
-}
-
-/** Every frame of a run without a scenario. */
-export async function framesOfRun(
-  modelId: string,
-  config: ClusterConfig,
-  commands: readonly Command[],
-): Promise<readonly FrameData[]> {
-  const track = await openTrack(modelId, config);
-  for (const command of commands) track.perform(command);
-  return framesWithPassages(track, track.frames({ from: 0, to: track.frameCount }), {});
-}
-
-const derivations = new WeakMap<FrameData, () => Subject>();
-
-/** The subject that a frame from `framesOf` has without its scenario, as in a comparison. */
-export function derivedSubjectOf(frame: FrameData): Subject {
-  return derivations.get(frame)?.() ?? frame.subject;
-}
-
-/** The moment on the way to the first frame that matches. */
-export function momentAt(
-  frames: readonly FrameData[],
-  matches: (frame: FrameData) => boolean,
-  progress = 1,
-): Moment {
-  const frame = frames.find(matches);
-  if (frame === undefined) throw new Error('No frame matches.');
-  return { before: frames[frame.index - 1] ?? null, frame, progress };
+  return framesWithPassages(track, all, { script });
 }
 
 /** The frames of a sandbox of `count` brokers, in which a seeded user causes random faults. */
