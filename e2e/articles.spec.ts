@@ -23,6 +23,14 @@ const fileAt = (path: string) => readFileSync(`dist/${path.replace(/(^|\/)$/, '$
 const allOf = (html: string, pattern: RegExp) =>
   [...html.matchAll(pattern)].map(([, one]) => one ?? '');
 
+/** A page with each shared run of shapes in the places that use it. */
+function withOwnShapes(html: string): string {
+  const shapes = new Map(
+    [...html.matchAll(/<g id="(s\d+)">(.*?)<\/g>/g)].map(([, id, own]) => [id, own]),
+  );
+  return html.replace(/<use href="#(s\d+)"\/>/g, (_, id: string) => shapes.get(id) ?? '');
+}
+
 test('without scripts, every page is reached from the home page, and is small and its own @rest', () => {
   const pages = new Map([['', fileAt('').toString()]]);
   const files = new Map<string, Buffer>();
@@ -76,15 +84,17 @@ test('without scripts, every page is reached from the home page, and is small an
 
 test('a lesson’s figures have their epochs on a phone too @rest', () => {
   const labelled = COURSE.flatMap((id) =>
-    allOf(fileAt(`learn/${id}/`).toString(), /(<figure.*?<\/figure>)/gs).flatMap((figure, at) => {
-      const drawings = allOf(figure, /(<svg [^>]*class="stage.*?<\/svg>)/gs).map((svg) =>
-        EPOCH_ON_RECORD.test(svg),
-      );
-      // A figure with a question has a second pair of drawings.
-      return chunk(drawings, 2).flatMap(([wide, narrow]) =>
-        wide === true ? [{ id, at, narrow }] : [],
-      );
-    }),
+    allOf(withOwnShapes(fileAt(`learn/${id}/`).toString()), /(<figure.*?<\/figure>)/gs).flatMap(
+      (figure, at) => {
+        const drawings = allOf(figure, /(<svg [^>]*class="stage.*?<\/svg>)/gs).map((svg) =>
+          EPOCH_ON_RECORD.test(svg),
+        );
+        // A figure with a question has a second pair of drawings.
+        return chunk(drawings, 2).flatMap(([wide, narrow]) =>
+          wide === true ? [{ id, at, narrow }] : [],
+        );
+      },
+    ),
   );
   expect(labelled.length).toBeGreaterThan(10);
   expect(labelled.filter(({ narrow }) => narrow === false)).toEqual([]);

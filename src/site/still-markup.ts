@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
 import { render } from 'svelte/server';
 import { readableAt } from './links';
-import { stillStage } from './still-stage';
+import { STAGE, stillStage } from './still-stage';
 
 /** A component as HTML that no script takes over. The application's links lead to articles where there are any. */
 export function stillMarkup<Props extends object>(
@@ -11,7 +11,7 @@ export function stillMarkup<Props extends object>(
 ): string {
   return render(component as Component<object>, { props, idPrefix: 'still' })
     .body.replace(/<!--.*?-->| data-testid="[^"]*"/g, '')
-    .replace(/<svg [^>]*class="stage.*?<\/svg>/gs, stillStage)
+    .replace(STAGE, stillStage)
     // Nobody hears the description of a picture that is hidden from screen readers.
     .replace(/(aria-hidden="true"[^>]*>\s*<svg [^>]*) role="img" aria-label="[^"]*"/g, '$1')
     .replace(/ href="(#\/[^"]*)"/g, (_, hash: string) => ` href="${root}${readableAt(hash)}"`);

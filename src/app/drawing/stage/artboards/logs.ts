@@ -4,7 +4,7 @@ import d from '#texts/descriptions';
 import t from '#texts/stage';
 import { bottomOf, clamp, grow, rightOf, type Point } from '../../../ui/layout/geometry';
 import type { Content } from '../content/content';
-import { believedEpoch, crown, hollowCrown, label } from '../marks/brokers';
+import { backedLabel, believedEpoch, crown, hollowCrown, label } from '../marks/brokers';
 import {
   BARS,
   epochStart,
@@ -109,7 +109,7 @@ function backedWords(
   fill: string,
 ): Mark {
   const [width, height] = [widthOf(words, art.small, 500) + 8 * art.k, art.small + 2];
-  return label(art, at, [
+  return backedLabel(art, at, [
     rect({ x: -width, y: -height / 2, width, height }, height / 2, { fill }),
     text(words, { x: -width / 2, y: 0 }, art.small, { ...QUIET, anchor: 'middle' }),
   ]);

@@ -197,9 +197,7 @@ function lineOf(
       tone: 'plain',
     };
   return {
-    text: `${t()
-      .answer(conditions()[condition], isKnown ? check.isMet : null)
-      .trim()} (${left} ${sign} ${right})`,
+    text: `${isKnown ? t().answer(conditions()[condition], check.isMet) : t().question(conditions()[condition])} (${left} ${sign} ${right})`,
     tone: isKnown ? (check.isMet ? 'ok' : 'bad') : 'plain',
   };
 }

@@ -23,7 +23,8 @@ function cornerOf({ height }: Box, k: number): number {
 
 /** Words, or any other shapes that need no entry in the legend. */
 export const label = plainMark<readonly Shape[]>('label', 'labels', (shapes) => shapes);
-export const backing = plainMark<readonly Shape[]>('backing', 'tracks', (shapes) => shapes);
+/** Words with a backing of their own, which lie over the high watermark's line. */
+export const backedLabel = plainMark<readonly Shape[]>('label', 'flights', (shapes) => shapes);
 
 export const card = plainMark<{ box: Box; tone?: Tone }>(
   'card',
