@@ -30,7 +30,8 @@ export function withSharedShapes(page: string): string {
   const ids = new Map<string, string>();
   const shared = page.replace(STAGE, (stage) =>
     stage.replace(/(?:<(?:rect|path) [^>]*\/>){2,}/g, (shapes) => {
-      const id = ids.getOrInsert(shapes, `s${ids.size}`);
+      const id = ids.get(shapes) ?? `s${ids.size}`;
+      ids.set(shapes, id);
       return `<use href="#${id}"/>`;
     }),
   );
