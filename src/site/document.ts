@@ -1,6 +1,7 @@
 /** The HTML around a page's body, and the sitemap. The build's plugin calls these once it knows the names of the files. */
 import { escapeUTF8 } from 'entities/escape';
 import { PREVIEW_SIZE, rootOf, type Page } from './page.ts';
+import { withSharedShapes } from './still-stage';
 
 /** Paths are relative to the site's root. */
 export interface Deployment {
@@ -50,7 +51,7 @@ export function documentOf(page: Page, deployment: Deployment): string {
     headOf(page, deployment, data),
     '</head>',
     tag('body', { 'data-scenario': page.scenario?.id }),
-    page.body,
+    withSharedShapes(page.body),
     '</body>',
     '</html>\n',
   ].join('\n');

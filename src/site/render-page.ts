@@ -4,7 +4,6 @@ import type { Excerpt } from './excerpt';
 import { translationsOf, type Translations } from './links';
 import { rootOf, type Page } from './page';
 import { stillMarkup } from './still-markup';
-import { withSharedShapes } from './still-stage';
 
 export const previewOf = (name: string): string => `learn/previews/${name}.png`;
 export const SHARED_PREVIEW = previewOf('isrscope');
@@ -33,7 +32,7 @@ export function pageOf<Props extends object>(
     ...heading,
     languageTag: languageTag(),
     translations: Object.fromEntries(translations.map((other) => [other.tag, other.path])),
-    body: withSharedShapes(stillMarkup(component, placed, root)),
+    body: stillMarkup(component, placed, root),
   };
 }
 

@@ -24,6 +24,7 @@
     flex: 1;
     min-height: 0;
     overflow: hidden;
+    background: var(--stage);
     cursor: none;
   }
 </style>
