@@ -1,7 +1,7 @@
 /** The HTML around a page's body, and the sitemap. The build's plugin calls these once it knows the names of the files. */
 import { escapeUTF8 } from 'entities/escape';
 import { PREVIEW_SIZE, rootOf, type Page } from './page.ts';
-import { withSharedShapes } from './still-stage';
+import { withSharedShapes } from './still-stage.ts';
 
 /** Paths are relative to the site's root. */
 export interface Deployment {
