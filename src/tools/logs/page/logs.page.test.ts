@@ -106,7 +106,7 @@ test('the example lists its events, and its file opens again', async () => {
   await click(link('Example: one partition'));
   await click(button(/^All \d+ events/));
   await click(button(/loses its leader/));
-  await expectText('broker-1', 'Fenced');
+  await screen.findByRole('img', { name: /Broker 1, Fenced/ });
   await click(button('Share'));
   const saved = await savedFile(button('Download file'));
   await cancelDialog();
