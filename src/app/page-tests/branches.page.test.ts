@@ -109,7 +109,7 @@ test('a settings error disappears when the form changes or a newer message appea
   await cancelDialog();
   await press('u');
   await expect
-    .poll(() => textOf(all('message').find((each) => each.closest('svg') === null)))
+    .poll(() => textOf(all('message')[0]))
     .toContain('nothing happens until the next command');
   await expectAbsent('failure');
 });

@@ -274,7 +274,7 @@ test('the producer sends a record from its menu, and the message can be dropped'
   await expectText('action-preview', 'The write is acknowledged.');
   await click(menuItem('Produce “x” with acks=all'));
   await press('End');
-  await choose('message', 'Drop');
+  await choose('request', 'Drop');
   await expectSentence('lost');
 });
 

@@ -18,26 +18,31 @@ interface CloseUp {
   toMs: Ms;
   boxes: Box[];
   words: Shot['words'];
+  wordsFromMs: Ms;
 }
 
 /** Each begins with a new detail, and frames all that follow it under the same caption without a break. */
 function closeUpsIn(shots: readonly Shot[]): readonly CloseUp[] {
   const found: CloseUp[] = [];
-  let nowMs = 0;
-  for (const { ms, detail, words } of shots) {
+  let [nowMs, wordsFromMs] = [0, 0];
+  for (const [at, { ms, detail, words }] of shots.entries()) {
+    if (words !== shots[at - 1]?.words) wordsFromMs = nowMs;
     const last = found.at(-1);
     if (detail !== undefined && last?.toMs === nowMs && last.words === words) {
       last.boxes.push(...detail.boxes);
       last.toMs += ms;
     } else if (detail?.isNew)
-      found.push({ fromMs: nowMs, toMs: nowMs + ms, boxes: [...detail.boxes], words });
+      found.push({ fromMs: nowMs, toMs: nowMs + ms, boxes: [...detail.boxes], words, wordsFromMs });
     nowMs += ms;
   }
   const kept: CloseUp[] = [];
   for (const one of found) {
-    const { fromMs, toMs } = one;
+    const { fromMs, toMs, wordsFromMs } = one;
+    // The camera does not start to move under the previous caption.
+    const startMs = Math.max(fromMs, wordsFromMs + MOVE_MS);
+    const endMs = clamp(toMs - EARLY_MS, { min: startMs, max: fromMs + CLOSE_UP_MS.max });
     if (toMs - fromMs >= CLOSE_UP_MS.min && fromMs - (kept.at(-1)?.toMs ?? -Infinity) >= BETWEEN_MS)
-      kept.push({ ...one, toMs: Math.min(toMs - EARLY_MS, fromMs + CLOSE_UP_MS.max) });
+      kept.push({ ...one, fromMs: startMs, toMs: endMs });
   }
   return kept;
 }

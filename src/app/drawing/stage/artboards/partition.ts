@@ -122,7 +122,7 @@ export function partitionPicture(
         ? { ...ORIGIN, width: art.width, height: art.height }
         : { x: left, y: 0, width: right - left, height: art.height },
     enclosures: grid.enclosures,
-    closeUp: closeUpOf(content, grid, marks, ruleBox),
+    closeUp: closeUpOf(content, grid, ruleBox),
     places: {
       small: art.small,
       replicasOf: (name) =>
@@ -168,34 +168,19 @@ function backButton(name: string, { art, rows }: Grid): Mark {
   ]);
 }
 
-/** A rejection's close-up has its rule, and the request if that is near. A truncation's has the rows of both logs. */
-function closeUpOf(
-  content: Content,
-  grid: Grid,
-  marks: readonly Mark[],
-  rule: Box | null,
-): Picture['closeUp'] {
-  const rejected = [...content.requests, ...content.fetches].find(
+/** A rejection's close-up has the values that it compares, and a truncation's the rows of both logs. */
+function closeUpOf(content: Content, grid: Grid, ruleBox: Box | null): Picture['closeUp'] {
+  const { rule, requests, fetches } = content;
+  const isRejected = [...requests, ...fetches].some(
     ({ tone, isStuck, at }) => tone === 'bad' && !isStuck && at === 'receiver',
   );
-  const checked =
-    rejected ??
-    (content.rule?.verdict === '?' ? [...content.requests, ...content.fetches][0] : undefined);
-  const { x = 0, y = 0, target } = marks.find(({ key }) => key === checked?.key) ?? {};
+  const isCompared = rule !== null && rule.sign !== null && (isRejected || rule.verdict === '?');
   const truncated = grid.rows.filter(({ records }) =>
     records.some(({ selection }) => selection === null),
   );
   const leader = truncated.length > 0 ? grid.rows.filter(({ crown }) => crown === 'leader') : [];
   return {
-    comparison:
-      target && rule && content.rule
-        ? [
-            rule,
-            ...(y > grid.art.height / 2
-              ? [{ ...target.box, x: x + target.box.x, y: y + target.box.y }]
-              : []),
-          ]
-        : [],
+    comparison: isCompared && ruleBox !== null ? [ruleBox] : [],
     truncation: [...truncated, ...leader].map(({ box }) => ({
       ...box,
       width: Math.min(rightOf(box), grid.edgeX(content.window.total)) - box.x,

@@ -103,7 +103,7 @@ export function requestMarks(
     };
     const target = isDelivered
       ? undefined
-      : targetOf(request, size, { testId: 'message', order: ORDER.message, group: 'messages' });
+      : targetOf(request, size, { testId: 'request', order: ORDER.message, group: 'messages' });
     const look = { width: size.width, height: size.height, tone, isStuck, sign };
     if (card !== null)
       return [requestCard(art, { key, ...placing, target }, { ...look, ...card, epoch })];
