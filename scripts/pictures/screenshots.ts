@@ -79,7 +79,8 @@ const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Pre
     '#/kafka/follower-leaves-the-isr/waiting',
     async (page) => {
       await page.keyboard.press('p');
-      await page.locator('[aria-label="Steps"] [aria-current="step"]').waitFor();
+      await page.getByRole('tab', { name: 'Story' }).waitFor({ state: 'hidden' });
+      await page.getByRole('slider').waitFor();
     },
   ],
 };
