@@ -20,6 +20,17 @@ test('the first wire is the stage’s first tab stop, right after the top bar @r
   await expect(button(page, 'More actions')).toBeFocused();
 });
 
+test('a link is cut by a click on the middle of its button, and restored by one on its wire @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/sandbox');
+  await button(page, 'Disconnect broker 3 from broker 1').click();
+  const sign = await boxOf(button(page, 'Reconnect broker 3 to broker 1'));
+  await page.mouse.click(sign.x - 2 * sign.width, sign.y + sign.height / 2);
+  await expect(button(page, 'Disconnect broker 3 from broker 1')).toBeVisible();
+});
+
 test('the focus stays on a wire that is toggled, and on the stage when a sign vanishes @rest', async ({
   simulator,
   page,

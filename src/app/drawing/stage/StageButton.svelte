@@ -53,6 +53,12 @@
     if (link === undefined || event.detail < 2) press(anchorOf(event));
   }
 
+  function oncontextmenu(event: On<MouseEvent>): void {
+    if (link === undefined || selection === null) return;
+    event.preventDefault();
+    onselect?.(selection, anchorOf(event));
+  }
+
   /** Down and Up go through a group's targets. Escape and both ends lead back to its first. */
   function walk(key: string, from: SVGElement): boolean {
     const all = [
@@ -77,6 +83,10 @@
 </script>
 
 {#if isButton}
+  <!-- The wire lies outside its button, because voice control and scripts click the middle of a button. -->
+  {#if link !== undefined}
+    <path role="presentation" d={linePath(link.wire)} {onclick} {oncontextmenu} />
+  {/if}
   <g
     role="button"
     tabindex={isTabStop ? 0 : -1}
@@ -88,14 +98,9 @@
     data-testid={testId}
     {onclick}
     {onkeydown}
-    oncontextmenu={(event) => {
-      if (link === undefined || selection === null) return;
-      event.preventDefault();
-      onselect?.(selection, anchorOf(event));
-    }}
+    {oncontextmenu}
   >
     <title>{description}</title>
-    {#if link !== undefined}<path d={linePath(link.wire)} />{/if}
     <rect {...grow(box, 2)} rx="11" />
   </g>
 {:else}
@@ -114,6 +119,7 @@
 
 <style>
   g,
+  path,
   .opens {
     cursor: pointer;
     outline: none;
@@ -129,10 +135,12 @@
     stroke-linejoin: round;
   }
   @media (hover: hover) {
-    g:hover > rect {
+    g:hover > rect,
+    path:hover + g > rect {
       stroke: var(--wire);
     }
-    g:hover > path {
+    path:hover,
+    path:has(+ g:hover) {
       stroke: var(--accent);
       stroke-opacity: 0.2;
     }

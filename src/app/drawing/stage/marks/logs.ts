@@ -262,15 +262,16 @@ export const scrollBar = explainedMark<{ bar: Box; thumb: Box }>(
 );
 
 /** A log of which only offsets are known. It is solid as far as it is known to be committed. */
-export const offsetBar = plainMark<{ length: number; committed: number; height: number }>(
+export const offsetBar = explainedMark<{ length: number; committed: number; height: number }>(
   'offsets',
   'records',
   ({ length, committed, height }, { k }) => [
-    rect({ ...ORIGIN, width: length, height }, 8 * k, {
+    rect({ x: -length / 2, y: -height / 2, width: length, height }, 8 * k, {
       fill: 'card',
       stroke: 'ink3',
       strokeWidth: 2 * k,
     }),
-    rect({ ...ORIGIN, width: committed, height }, 8 * k, { fill: 'ink3' }),
+    rect({ x: -length / 2, y: -height / 2, width: committed, height }, 8 * k, { fill: 'ink3' }),
   ],
+  { length: 56, committed: 34, height: 26 },
 );

@@ -61,7 +61,11 @@ export function sceneOf(event: ExplainedEvent, brokers: Brokers, art: Artboard):
     const lengthOf = (offset: number | null): number =>
       log.edgeX(placeOf(offset ?? 0)) - log.edgeX(0);
     const length = lengthOf(own.endOffset ?? own.highWatermark);
-    const at = { key: `offsets ${broker}`, x: log.edgeX(0), y: slot.y };
+    const at = {
+      key: `offsets ${broker}`,
+      x: log.edgeX(0) + length / 2,
+      y: slot.y + slot.height / 2,
+    };
     return offsetBar(art, at, {
       length,
       committed: Math.min(length, lengthOf(own.highWatermark)),
