@@ -27,7 +27,7 @@ export interface VideoSubject {
   readonly frame?: number | undefined;
   script(size: Size, signal?: AbortSignal): Promise<VideoScript>;
   /** Loads what is at each position of the script. The page's own playhead stays where it is. */
-  scenes(size: Size): (position: number) => Promise<Scene>;
+  scenes(): (position: number) => Promise<Scene>;
 }
 
 interface Scene {
@@ -49,7 +49,7 @@ export function contentLoader(
   { scenario }: VideoScript,
   format: FrameFormat,
 ): (shown: VideoFrameState) => Promise<FrameContent> {
-  const sceneAt = subject.scenes(format);
+  const sceneAt = subject.scenes();
   return async (shown) => ({ ...(await sceneAt(shown.position)), ...format, scenario, shown });
 }
 

@@ -3,6 +3,7 @@ export { captionText, withUnitsJoined, type CaptionText } from './caption/layout
 export {
   ARTBOARDS,
   artboardFor,
+  READABLE_PX,
   stageHeightFor,
   type ArtboardName,
 } from './stage/artboards/artboards';

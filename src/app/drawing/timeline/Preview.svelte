@@ -4,6 +4,7 @@
   import { getRunContext } from '../../run/context';
   import type { Moment } from '../../run/moment';
   import { beforeAnswers } from '../../run/unanswered';
+  import { ARTBOARDS } from '../stage/artboards/artboards';
   import Stage from '../stage/Stage.svelte';
   import { clockText } from './clock';
 
@@ -21,7 +22,11 @@
   const index = $derived(given.index);
   const { session, prompts } = getRunContext();
 
-  const STAGE = { width: 610, height: 292, artboard: 'low' } as const;
+  const STAGE = {
+    width: ARTBOARDS.low.width,
+    height: ARTBOARDS.low.height,
+    artboard: 'low',
+  } as const;
   const WIDTH = 336;
 
   let frame = $state.raw<FrameData | null>(null);

@@ -25,10 +25,6 @@
   onMount(keepAwake);
   onMount(enterFullscreen);
 
-  function resized(next: { width: number; height: number }): void {
-    size = next;
-  }
-
   function go(direction: -1 | 1): void {
     if (isBlack) isBlack = false;
     else if (direction === 1) comparison.player.playToNextStop();
@@ -61,7 +57,7 @@
   class={['screen', { black: isBlack }]}
   {@attach coverPage}
   data-testid="compared-presentation"
-  {@attach observeSize(resized)}
+  {@attach observeSize((next) => (size = next))}
 >
   <h1
     class="visually-hidden"

@@ -39,7 +39,6 @@ export class ComparedMoments {
   constructor(
     private readonly session: Session,
     private readonly comparison: Compared,
-    /** How many offsets fit on one stage. */
     private readonly heldAt?: Offset,
   ) {}
 

@@ -3,7 +3,7 @@
   import type { ExplainedEvent } from '../explain/explanation';
   import { observeSize } from '#app/ui/observe-size';
   import { Drawing } from '#app/drawing/index';
-  import { viewBoxOf } from '#app/drawing/layout';
+  import { READABLE_PX, viewBoxOf } from '#app/drawing/layout';
   import { marksBetween } from '#app/drawing/parts';
   import { incidentArtboard, sceneOf } from './layout/scene';
 
@@ -23,8 +23,6 @@
   const from = $derived(sceneOf(before, brokers, art));
   const to = $derived(sceneOf(event, brokers, art));
   const marks = $derived(marksBetween(from, to, art, { share: () => progress }));
-  /** The smallest words have at least this many px. */
-  const READABLE_PX = 11;
 </script>
 
 <div

@@ -304,7 +304,7 @@ export const ARTBOARDS = { wide, slide, tall, square, half, low, pair, plain, mi
 export type ArtboardName = keyof typeof ARTBOARDS;
 
 /** The smallest words have at least this many px wherever an artboard can give them. */
-const READABLE_PX = 11;
+export const READABLE_PX = 11;
 
 export function scaleIn(room: Size, { width, height }: Size): number {
   return Math.min(room.width / width, room.height / height);
