@@ -40,6 +40,7 @@ const USAGE = `npm run bench -- [options]
   --tiny          take every measurement once on the least input, to see that the benchmark works
   --built DIR     measure the page that is built in DIR, and do not build it
   --live          measure only live play
+  --play          measure only the frames of a lesson that plays
   --drag          measure only dragging through lessons 4, 7 and 12
   --fault         measure only dragging a fault in a five-minute run
   --try           measure only the slider of every lesson's Try it
@@ -170,10 +171,10 @@ async function run(builds) {
     console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
     return;
   }
-  if (options.drag) {
+  if (options.play || options.drag) {
     const only = new Figures(context, await Sampler.open(context, size), builds, size);
     await only.installOffline();
-    await only.draggingLessons();
+    await (options.play ? only.playback() : only.draggingLessons());
     if (isComparison) console.log(comparisonReport(only, builds));
     else console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
     return;
@@ -274,6 +275,7 @@ function readOptions() {
         built: { type: 'string' },
         'no-films': { type: 'boolean', default: false },
         live: { type: 'boolean', default: false },
+        play: { type: 'boolean', default: false },
         drag: { type: 'boolean', default: false },
         fault: { type: 'boolean', default: false },
         try: { type: 'boolean', default: false },
