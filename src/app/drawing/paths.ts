@@ -50,18 +50,21 @@ function towards(from: Point, to: Point, length: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
+export function pointText({ x, y }: Point): string {
+  return `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;
+}
+
 /** The SVG path through some points, with rounded corners. */
 export function roundedPath(points: Path, radius: number): string {
   const corners = points.filter(
     (point, at) => at === 0 || distance(points[at - 1] ?? point, point) > 0.01,
   );
-  const text = ({ x, y }: Point): string => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;
   return corners
     .map((corner, at) => {
       const [before, after] = [corners[at - 1], corners[at + 1]];
-      if (before === undefined) return `M${text(corner)}`;
-      if (after === undefined || radius === 0) return `L${text(corner)}`;
-      return `L${text(towards(corner, before, radius))}Q${text(corner)} ${text(towards(corner, after, radius))}`;
+      if (before === undefined) return `M${pointText(corner)}`;
+      if (after === undefined || radius === 0) return `L${pointText(corner)}`;
+      return `L${pointText(towards(corner, before, radius))}Q${pointText(corner)} ${pointText(towards(corner, after, radius))}`;
     })
     .join('');
 }

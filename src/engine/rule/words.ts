@@ -1,7 +1,7 @@
 /** The one wording of each rule and status. Frames carry only the data, so the stage can word a lag that grows between two frames. */
 import type { Ms } from '#core/ids';
 import { nameIn } from '#i18n/texts';
-import { braces, brokersNamed, grouped } from '#i18n/words';
+import { braces, brokersNamed, grouped, nodeNamed } from '#i18n/words';
 import { operandName } from '#models/common/operand-name';
 import statuses from '#texts/broker-status';
 import t from '#texts/rule-card';
@@ -21,6 +21,8 @@ export function deciderText({ decider, positions, verdict: { kind } }: Decision)
   if (kind === 'proposesRemoval' || kind === 'proposesAddition') return t().leaderProposes;
   if (kind === 'stays') return t().leaderWaits;
   if (kind === 'keepsLeader') return t().controllerWaits;
+  if (kind === 'rejects' && (typeof decider === 'number' || decider === 'controller'))
+    return t().rejectedBy(nodeNamed(decider));
   if (RESULTS.includes(kind)) return t().consequence;
   return typeof decider === 'number' ? t().brokerDecides(decider) : t()[`${decider}Decides`];
 }

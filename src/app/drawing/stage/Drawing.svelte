@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Box } from '../../ui/layout/geometry';
-  import type { Mark } from './marks/mark';
+  import { originOf, transformOf, type Mark } from './marks/mark';
   import Shapes from './Shapes.svelte';
 
   /** Draws marks as one SVG. The shapes are only for the eye, and `children` has whatever can be used or read aloud. */
@@ -48,15 +48,16 @@
     stroke-linejoin="round"
   >
     {#each marks as mark (mark.key)}
-      {const { opacity = 1, scale = 1 } = $derived(mark)}
+      {const { opacity = 1 } = $derived(mark)}
+      {const origin = $derived(originOf(mark))}
       <g
         data-mark={mark.name}
         data-key={mark.key}
-        transform="translate({mark.x} {mark.y}){scale === 1 ? '' : ` scale(${scale})`}"
+        transform={transformOf(mark)}
         opacity={opacity === 1 ? undefined : opacity}
         display={opacity === 0 ? 'none' : undefined}
       >
-        <Shapes shapes={mark.shapes} />
+        <Shapes shapes={mark.shapes} {origin} />
       </g>
     {/each}
   </g>

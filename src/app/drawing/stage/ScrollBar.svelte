@@ -3,17 +3,19 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import t from '#texts/descriptions';
+  import type { Box } from '../../ui/layout/geometry';
   import type { Window } from './content/content';
   import type { Target } from './marks/mark';
 
   /** Scrolls the logs back to their earlier records. */
   interface Props {
     readonly target: Target;
+    readonly box: Box;
     readonly window: Window;
     readonly stageId: string;
     readonly onwindow: (offset?: number) => void;
   }
-  const { target, window, stageId, onwindow }: Props = $props();
+  const { target, box, window, stageId, onwindow }: Props = $props();
   const { first, slots, total } = $derived(window);
   /** The first offset while the logs are scrolled to their end. */
   const latest = $derived(total - slots);
@@ -68,7 +70,7 @@
 </script>
 
 <rect
-  {...target.box}
+  {...box}
   rx="8"
   role="scrollbar"
   tabindex="0"

@@ -1,10 +1,11 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import type { Point } from '../../ui/layout/geometry';
   import { roundedPath } from '../paths';
-  import type { Shape } from './marks/shapes';
+  import { glyphPath, ORIGIN, type Shape } from './marks/shapes';
 
-  const { shapes }: { shapes: readonly Shape[] } = $props();
+  const { shapes, origin = ORIGIN }: { shapes: readonly Shape[]; origin?: Point } = $props();
 
   const colour = (name: string | undefined) => name && `var(--${name})`;
   /** The share of a font's size by which the baseline lies under the middle of the line. */
@@ -14,8 +15,8 @@
 {#each shapes as shape, at (at)}
   {#if shape.kind === 'rect'}
     <rect
-      x={shape.x}
-      y={shape.y}
+      x={origin.x + shape.x}
+      y={origin.y + shape.y}
       width={shape.width}
       height={shape.height}
       rx={shape.radius}
@@ -28,8 +29,8 @@
   {:else if shape.kind === 'text'}
     <text
       class={shape.mono === true ? 'mono' : undefined}
-      x={shape.x}
-      y={shape.y + BASELINE * shape.size}
+      x={origin.x + shape.x}
+      y={origin.y + shape.y + BASELINE * shape.size}
       font-size={shape.size}
       font-weight={shape.weight}
       text-anchor={shape.anchor}
@@ -38,25 +39,32 @@
       {shape.text}
     </text>
   {:else if shape.kind === 'ring'}
+    {const length = $derived(2 * Math.PI * shape.radius)}
     <circle
+      cx={origin.x}
+      cy={origin.y}
       r={shape.radius}
-      transform="rotate(-90)"
       stroke={colour(shape.stroke)}
       stroke-width={shape.strokeWidth}
-      stroke-dasharray="{shape.share * 2 * Math.PI * shape.radius} 999"
+      stroke-dasharray="{shape.share * length} {(1 - shape.share) * length}"
+      stroke-dashoffset={length / 4}
     />
-  {:else}
+  {:else if shape.kind === 'line'}
     <path
-      d={shape.kind === 'line' ? roundedPath(shape.points, shape.radius) : shape.d}
-      transform={
-        shape.kind === 'line'
-          ? undefined
-          : `translate(${shape.x} ${shape.y}) rotate(${shape.angle}) scale(${shape.size / 24})`
-      }
-      fill={colour(shape.fill)}
+      d={roundedPath(
+        shape.points.map(({ x, y }) => ({ x: origin.x + x, y: origin.y + y })),
+        shape.radius,
+      )}
       stroke={colour(shape.stroke)}
       stroke-width={shape.strokeWidth}
       stroke-dasharray={shape.dash}
+    />
+  {:else if shape.size > 0}
+    <path
+      d={glyphPath(shape, origin)}
+      fill={colour(shape.fill)}
+      stroke={colour(shape.stroke)}
+      stroke-width={((shape.strokeWidth ?? 0) * shape.size) / 24}
     />
   {/if}
 {/each}

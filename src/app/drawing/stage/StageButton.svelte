@@ -4,7 +4,7 @@
   import { linkControlId } from '#core/control';
   import { nodeNamed } from '#i18n/words';
   import t from '#texts/traffic';
-  import { grow, type Anchor } from '../../ui/layout/geometry';
+  import { grow, type Anchor, type Box } from '../../ui/layout/geometry';
   import { linePath } from '../paths';
   import type { Target } from './marks/mark';
   import type { StageControls, StageHandlers } from './stage-props';
@@ -12,11 +12,20 @@
   /** A click selects the target, toggles its link or opens its partition. The context menu of a link selects it. */
   interface Props extends Omit<StageHandlers, 'onwindow'> {
     readonly target: Target;
+    readonly box: Box;
     readonly isTabStop: boolean;
     readonly onlink: StageControls['onlink'];
   }
-  const { target, isTabStop, selection: chosen, onselect, onpartition, onlink }: Props = $props();
-  const { box, description, selection, opens, testId, group } = $derived(target);
+  const {
+    target,
+    box,
+    isTabStop,
+    selection: chosen,
+    onselect,
+    onpartition,
+    onlink,
+  }: Props = $props();
+  const { description, selection, opens, testId, group } = $derived(target);
   const link = $derived(onlink && target.link);
   const isButton = $derived(
     opens === undefined ? selection !== null : onpartition !== undefined && target.isQuiet !== true,
@@ -125,12 +134,13 @@
     outline: none;
   }
   rect {
-    fill: transparent;
+    fill: none;
+    pointer-events: fill;
     stroke-width: 2.5;
   }
   path {
     fill: none;
-    stroke: transparent;
+    pointer-events: stroke;
     stroke-width: 14;
     stroke-linejoin: round;
   }

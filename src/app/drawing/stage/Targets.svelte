@@ -3,7 +3,7 @@
 <script lang="ts">
   import { sort } from 'd3';
   import { tick, untrack } from 'svelte';
-  import type { Mark, Target } from './marks/mark';
+  import { originOf, transformOf, type Mark, type Target } from './marks/mark';
   import ScrollBar from './ScrollBar.svelte';
   import type { StageControls, StageHandlers } from './stage-props';
   import StageButton from './StageButton.svelte';
@@ -110,15 +110,18 @@
 <g bind:this={layer}>
   {#each aimed as mark, at (mark.key)}
     {const { target } = $derived(mark)}
-    <g transform="translate({mark.x} {mark.y})">
+    {const { x, y } = $derived(originOf(mark))}
+    {const box = $derived({ ...target.box, x: x + target.box.x, y: y + target.box.y })}
+    <g transform={transformOf(mark)}>
       {#if target.scrolls === undefined}
         <StageButton
           {target}
+          {box}
           {...handlers}
           isTabStop={target.group === undefined || target.group !== aimed[at - 1]?.target.group}
         />
       {:else if onwindow !== undefined}
-        <ScrollBar {target} window={target.scrolls} {stageId} {onwindow} />
+        <ScrollBar {target} {box} window={target.scrolls} {stageId} {onwindow} />
       {/if}
     </g>
   {/each}

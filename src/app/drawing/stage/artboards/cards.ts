@@ -24,7 +24,7 @@ import { CONTROL, ORDER, targetOf, type ControlNeeds } from './picture';
 import { wrapped } from './wrap';
 
 const QUIET = { fill: 'ink2', weight: 500 } as const;
-const LINES_MAX = 4;
+const LINES_MAX = 3;
 
 export interface CardPlace {
   readonly name: CardName;
@@ -69,7 +69,7 @@ export function placeCard(content: ListCard | FieldCard, place: CardPlace): Plac
           width: box.width - 2 * inset,
           height: lines * (side + gap) - gap,
         }
-      : { x: box.width - 6 - 3 * side - 2 * gap, y: 5, width: 3 * side + 2 * gap, height: side };
+      : { x: box.width - 10 - 3 * side - 2 * gap, y: 7, width: 3 * side + 2 * gap, height: side };
   const outside = place.controls && {
     ...place.controls,
     x: place.controls.x - box.x,
@@ -171,6 +171,8 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
     weight: 500,
   });
   const hasError = y + lines.length * pitch + errors.length * 1.2 * small <= box.height;
+  // A card of a fixed height has a single line in the middle of its room.
+  if (!grows && lines.length === 1 && errors.length === 0) y = (y + box.height - pitch) / 2;
   const more = lines.map((line, at) => {
     const mark = lineMark(line, at, { x, y, width, height: side }, place);
     y += pitch;
@@ -179,7 +181,6 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
         shapes.push(
           text(words, { x, y: y + 0.4 * small }, small, {
             ...QUIET,
-            fill: inkOf(line.tone),
             room: width,
           }),
         );
@@ -237,7 +238,8 @@ function fields(content: FieldCard, { box, art }: CardPlace, isLow: boolean): Fi
   const { width, height } = box;
   const x = 14 * k;
   const radius = Math.min(small * 0.74, 11.5);
-  const [labelY, valueY] = isLow ? [height * 0.26, height * 0.69] : [height * 0.43, height * 0.635];
+  const [upper, lower] = isLow ? [0.26, 0.69] : extra === null ? [0.52, 0.76] : [0.44, 0.64];
+  const [labelY, valueY] = [upper * height, lower * height];
   const chips = (
     brokers: readonly number[],
     from: number,
@@ -267,7 +269,7 @@ function fields(content: FieldCard, { box, art }: CardPlace, isLow: boolean): Fi
     shapes: [
       text(
         content.title,
-        { x, y: isLow ? height * (extra ? 0.29 : 0.5) : height * 0.19 },
+        { x, y: isLow ? height * (extra ? 0.29 : 0.5) : height * 0.21 },
         isLow ? small + 1 : title - k,
         { weight: 700, fill: content.isDown ? 'ink2' : 'ink' },
       ),

@@ -74,27 +74,39 @@ export function fetchMarks(
     const way = wayOf(follower, source, own[0]?.offset ?? known ?? follower.next, grid);
     // While the user has scrolled back, the ends of the logs are out of view.
     const hasHome = follower.next < first + slots;
-    const start = {
-      x: hasHome ? way[0].x + grid.record.width / 2 : grid.edgeX(Infinity),
-      y: way[0].y,
+    const reaches = (side: Fetch['at']): boolean =>
+      hasHome &&
+      own.some(
+        ({ at, isTraced, isStuck, record }) =>
+          isTraced && (at === side || (record !== null && !isStuck)),
+      );
+    const edge = grid.edgeX(Infinity);
+    const points = [
+      { ...way[0], x: edge },
+      way[1],
+      way[2],
+      { ...way[3], x: Math.max(way[3].x, edge) },
+    ] as const;
+    const slot = { ...way[0], x: way[0].x + grid.record.width / 2 };
+    const start = reaches('requester') ? slot : points[0];
+    const parts = {
+      gutter: points,
+      ...(reaches('requester') && { home: [points[0], slot] }),
+      ...(reaches('receiver') && { bar: [points[3], way[3]] }),
     };
-    // The wire runs along the bar's track only as far as a fetch has taken it, so that it cannot be read as a bar.
-    const end =
-      hasHome && own.some(({ at }) => at === 'receiver')
-        ? way[3]
-        : { ...way[3], x: Math.max(way[3].x, grid.edgeX(Infinity)) };
-    const points = [start, way[1], way[2], end];
     wires.set(link.broker, points);
     const [fetch] = own;
     const colour = fetch?.record ? epochColour(fetch.record.epoch) : undefined;
     const at = (name: string, point: Point) => ({ key: `${name} ${link.broker}`, ...point });
     return [
-      innerWire(grid.art, at(`fetch wire ${link.peer}`, ORIGIN), {
-        points,
-        state: link.state,
-        isIdle: link.isIdle,
-        busy: colour,
-      }),
+      ...Object.entries(parts).map(([part, corners]) =>
+        innerWire(grid.art, at(`fetch wire ${part} ${link.peer}`, ORIGIN), {
+          points: corners,
+          state: link.state,
+          isIdle: link.isIdle,
+          busy: colour,
+        }),
+      ),
       ...(hasHome && follower.state !== 'down'
         ? [
             emptySlot(grid.art, at(`slot ${follower.next}`, way[0]), {

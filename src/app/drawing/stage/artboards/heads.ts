@@ -33,7 +33,7 @@ export function badgeOf(
   { box, base }: Pick<HeadPlace, 'box' | 'base'>,
   { head }: Artboard,
 ): Point & { radius: number } {
-  const radius = Math.min(head.radius, base * 0.36);
+  const radius = Math.min(head.radius, Math.max(base * 0.3, Math.min(base * 0.36, 13)));
   return {
     x: box.x + head.x,
     y: box.y + base / 2 + Math.max(0, Math.min(radius * 0.25, 1.9 * radius - base / 2)),
@@ -57,7 +57,7 @@ export function headMarks(
   const controls = hasControls ? place.controls : null;
   const { textX: x } = art.head;
   const room = width - x;
-  const y = base / 2 - (controls === 'below' ? 17 : 0);
+  const y = base / 2 - (controls === 'below' ? 18 : 0);
   const name = t().broker(broker);
   const nameLook = { fill: state === 'down' ? 'ink2' : 'ink', weight: 700, room } as const;
   const statusLook = {
@@ -88,7 +88,7 @@ export function headMarks(
   const { side, gap } = CONTROL;
   const headBox = { x: 0, y: 0, width, height: base };
   const boxes = {
-    below: { x, y: y + 23, width: 3 * side + 2 * gap, height: side },
+    below: { x, y: y + 24, width: 3 * side + 2 * gap, height: side },
     beside: { x: width - 4, y: y - side / 2, width: BESIDE - gap, height: side },
   };
   const control: ControlPlace = {

@@ -26,7 +26,7 @@ import { type Grid, type PlacedRow } from './rows';
 
 const QUIET = { fill: 'ink2', weight: 500 } as const;
 /** The width of the control for min.insync.replicas. */
-const MINIMUM_WIDTH = 148;
+const MINIMUM_WIDTH = 144;
 
 export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content): readonly Mark[] {
   const { art, record: size, pitch } = grid;
@@ -146,12 +146,21 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
         { x: 0, y: -height / 2, width: end - start, height },
         { testId: `progress-${follower}`, order: ORDER.watermark },
       );
-      const isUnfetched = to === null && density.bar >= small + 2 && !docked.includes(follower);
+      const isUnfetched =
+        to === null &&
+        row.crown !== 'absent' &&
+        density.bar >= small + 2 &&
+        !docked.includes(follower);
       return [
         BARS[state](
           art,
           { ...at('bar', start), target },
-          { x: 0, length: end - start, filled: grid.edgeX(to ?? 0) - start, height },
+          {
+            x: 0,
+            length: end - start,
+            filled: to === null && state !== 'holdsBack' ? null : grid.edgeX(to ?? 0) - start,
+            height,
+          },
         ),
         ...(isLabelled
           ? [label(art, at('follower', start - 8 * k - radius), chip(follower, ORIGIN, radius))]
@@ -184,13 +193,13 @@ export function tagMarks(
       ? []
       : tagged.map((row, at) => {
           const hasControl = at === 0 && isFree;
-          const words = hasControl ? 'ISR' : isr.text;
+          const words = isFree ? 'ISR' : isr.text;
           const width = tagWidth(words, art);
           const size = { width, height };
           const control = hasControl
             ? {
-                x: width / 2 + CONTROL.gap,
-                y: -CONTROL.side / 2 - 1,
+                x: width / 2 - CONTROL.gap,
+                y: -CONTROL.side / 2,
                 width: MINIMUM_WIDTH,
                 height: CONTROL.side,
               }
@@ -204,7 +213,13 @@ export function tagMarks(
               target: targetOf(isr, size, { testId: 'isr', order: ORDER.isr, group: 'isr' }),
               ...(at === 0 && hasMinimum && { control: { key: 'isr', box: control, isFree } }),
             },
-            { text: words, tone: isr.tone, height, look: 'solid' },
+            {
+              text: words,
+              tone: isr.tone,
+              look: 'solid',
+              height,
+              ...(hasControl && { height: CONTROL.side, tail: CONTROL.side }),
+            },
           );
           return { mark, right: mark.x + rightOf(control) };
         });
@@ -265,7 +280,7 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
     label(art, { key, x, y }, [text(value, ORIGIN, small, { ...QUIET, ...look })]);
   const every = Math.ceil((`${first + slots}`.length * small * 0.65) / grid.pitch);
   const [start, end] = [grid.edgeX(0), grid.edgeX(Infinity)];
-  const bar = { x: 0, y: -2 * k, width: end - start, height: 4 * k };
+  const bar = { x: 0, y: -1.5 * k, width: end - start, height: 3 * k };
   const width = Math.max(14 * k, (bar.width * slots) / total);
   const thumb = { ...bar, width, x: ((bar.width - width) * first) / Math.max(1, total - slots) };
   const description = d().window(first, Math.min(first + slots, total - 1) - 1, total - 1);
@@ -291,7 +306,7 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
       ? [
           scrollBar(
             art,
-            { key: 'scroll bar', x: start, y: y - small * 0.85, target },
+            { key: 'scroll bar', x: start, y: y + small * (art.isRoomy ? 0.82 : -0.85), target },
             { bar, thumb },
           ),
         ]
@@ -300,15 +315,17 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
 }
 
 /** The key names the two kinds of record, which are the only marks that cannot carry a label. */
-export function keyMarks({ art }: Grid): readonly Mark[] {
+export function keyMarks({ art, rows }: Grid): readonly Mark[] {
   const { small } = art;
-  return (['committed', 'uncommitted'] as const).flatMap((state, at) => {
-    const [x, y] = [22 + at * (widthOf(t().committed, small, 500) + 40), 18];
+  const leader = rows.find(({ crown }) => crown === 'leader' || crown === 'absent') ?? rows[0];
+  const epoch = leader?.records.at(-1)?.epoch ?? 0;
+  return (['uncommitted', 'committed'] as const).flatMap((state, at) => {
+    const [x, y] = [22, 26 + at * 26];
     return [
       RECORDS[state](
         art,
         { key: `key ${state}`, x, y },
-        { value: '', epoch: 0, width: 18, height: 18 },
+        { value: '', epoch, width: 18, height: 18 },
       ),
       label(art, { key: `key ${state} words`, x: x + 16, y }, [
         text(t()[state], ORIGIN, small, QUIET),

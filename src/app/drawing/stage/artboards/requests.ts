@@ -98,8 +98,8 @@ export function requestMarks(
       ...poseAt(stop),
       way,
       opacity: host === undefined && !(isDelivered && (record === null || stop === 0)) ? 1 : 0,
-      scale: isDelivered && record === null ? 0.6 : 1,
-      enters: { ...poseAt(isResponse ? last : 0), scale: record === null ? 0.4 : 1 },
+      scale: isDelivered && card !== null ? 0.6 : 1,
+      enters: { ...poseAt(isResponse ? last : 0), scale: card === null ? 1 : 0.4 },
     };
     const target = isDelivered
       ? undefined

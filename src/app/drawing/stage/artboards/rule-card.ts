@@ -149,7 +149,10 @@ function verdictShapes(
     { ...QUIET, words: who, size: small },
     {
       words: verdict,
-      size: Math.min(title + (mono ? -k : k), Math.max(small + 1, room / 13)),
+      size: Math.min(
+        title + (mono ? -k : k),
+        Math.max(small + 1, room / Math.min(15.5, Math.max(13, widthOf(verdict, 1) + 0.1))),
+      ),
       weight: 700,
       mono,
       fill: inkOf(tone, 'ink'),

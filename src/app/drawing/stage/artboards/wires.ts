@@ -12,6 +12,8 @@ import { ORDER, targetOf, type ControlNeeds } from './picture';
 import { rowOf, type Grid, type PlacedRow } from './rows';
 
 export type CardBoxes = Readonly<Partial<Record<CardName, Box>>>;
+/** The radius with which a broker's wire bends into the rail that leads to the controller. */
+const BEND = 14;
 type Client = 'producer' | 'consumer';
 
 /** From a client's card to a row: a bracket along the bus. */
@@ -60,9 +62,10 @@ function signRadius({ art, rows }: Grid): number {
   return Math.min(Math.max(9, 13 * art.k), (rows[0]?.base ?? 0) / 2 + 1);
 }
 
-/** The x of the lane in which a follower's wire passes the other rows. The wire of a nearer row lies further in. */
+/** The x of the lane in which a follower's wire passes the other rows. The wire of a nearer row lies further in, and more than three wires share one lane. */
 export function laneX(follower: PlacedRow, source: PlacedRow, { art, left, rows }: Grid): number {
   const { laneX: x, laneWidth } = art.gutter;
+  if (rows.length > 4) return left + x + laneWidth / 3;
   const distance = Math.abs(rows.indexOf(follower) - rows.indexOf(source));
   return left + x + (laneWidth * (distance - 1)) / Math.max(1.4, rows.length - 2);
 }
@@ -74,18 +77,28 @@ interface Laid {
   readonly angle: number;
 }
 
-function layOut(
-  { broker, peer, isFetched }: Link,
-  content: Content,
-  grid: Grid,
-  cards: CardBoxes,
-): Laid | null {
+/** Whether a request with a card is on its way between a broker and the controller. */
+function isBusy({ broker, peer }: Link, { requests }: Content): boolean {
+  return (
+    peer === 'controller' &&
+    requests.some(
+      ({ card, requester, receiver }) => card !== null && [requester, receiver].includes(broker),
+    )
+  );
+}
+
+function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Laid | null {
+  const { broker, peer, isFetched } = link;
   const { art, left, right } = grid;
   const row = rowOf(grid, broker);
   if (row === undefined) return null;
   if (peer === 'controller') {
-    const sign = { x: art.railX, y: stubY(row, art) };
-    return { wires: [[{ x: right, y: sign.y }, sign]], sign, angle: 180 };
+    const y = stubY(row, art);
+    const corner = { x: art.railX, y };
+    const sign = { x: art.railX - (art.isRoomy ? BEND + 14 : 0), y };
+    const isTraced = isBusy(link, content) && link.state === 'open';
+    const end = (isTraced ? cards.controller?.y : undefined) ?? y + 2 * BEND * art.k;
+    return { wires: [[{ x: right, y }, corner, { ...corner, y: end }]], sign, angle: 180 };
   }
   if (peer === 'client') {
     const roles = (['producer', 'consumer'] as const).filter(
@@ -126,7 +139,6 @@ export function linkSign(
   const { sign, angle } = laid;
   const key = linkControlId(broker, peer);
   const isControl = needs?.hasLinks === true;
-  const wire = (laid.wires[0] ?? []).map(({ x, y }) => ({ x: x - sign.x, y: y - sign.y }));
   const selectable = {
     selection: { kind: 'link', from: broker, to: peer },
     description: link.description,
@@ -137,7 +149,7 @@ export function linkSign(
     target: targetOf(selectable, square(2 * radius), {
       testId: `link-${state}`,
       order: ORDER.link,
-      link: { ...link, wire },
+      link: { ...link, wire: laid.wires[0] ?? [] },
     }),
   };
   if (worksTowards !== null)
@@ -169,7 +181,10 @@ export function wireMarks(
   const marks: Mark[] = [];
   const [first] = rows;
   if (cards.controller && first) {
-    const points = [stubY(first, art), cards.controller.y].map((y) => ({ x: art.railX, y }));
+    const points = [stubY(first, art) + BEND * art.k, cards.controller.y].map((y) => ({
+      x: art.railX,
+      y,
+    }));
     marks.push(
       wire(
         art,
@@ -183,20 +198,17 @@ export function wireMarks(
     const laid = layOut(link, content, grid, cards);
     if (laid === null) continue;
     const key = linkControlId(broker, peer);
-    const isBusy = content.requests.some(
-      ({ card, requester, receiver }) =>
-        card !== null && [requester, receiver].includes(broker) && peer === 'controller',
-    );
+    const busy = isBusy(link, content) ? 'ink' : undefined;
     for (const [at, points] of laid.wires.entries()) {
       marks.push(
-        (typeof peer === 'number' ? innerWire : wire)(
+        (typeof peer === 'number' || busy !== undefined ? innerWire : wire)(
           art,
           { key: `${key} wire ${at}`, ...ORIGIN },
-          { points, state, isIdle, busy: isBusy ? 'ink' : undefined },
+          { points, state, isIdle, busy },
         ),
       );
       const end = points.at(-1);
-      if (typeof peer !== 'number' && end)
+      if (peer === 'client' && end)
         marks.push(port(art, { key: `${key} port ${at}`, ...end }, null));
     }
     if (silence !== null)

@@ -194,6 +194,8 @@ export interface Fetch extends Traveller {
   readonly offset: Offset;
   /** What a response without records says, such as ✗. Null for a request. */
   readonly sign: string | null;
+  /** Whether its wire is drawn into the tracks. Otherwise only the part in the gutter is. */
+  readonly isTraced: boolean;
 }
 
 export interface Request extends Traveller {

@@ -13,6 +13,7 @@ import type { Selection } from '#core/model';
 import { highlightOfMessage } from '#core/subject';
 import { brokerOf, type FrameView, type MessageView } from '#core/view';
 import { isOnSlowLink, stateOf } from '#engine/playback/route';
+import t from '#texts/stage';
 import type { FrameData } from '#worker/protocol/index';
 import { isAbout, isIntroduced } from './attention';
 import { rangeText } from './clients';
@@ -54,7 +55,8 @@ function isShown({ message, state }: Flight, frame: FrameData): boolean {
   const isAside =
     highlight === 'heartbeats' ||
     (highlight === 'metadata' && !isAbout(frame, 'metadata', 'controller'));
-  if (state === 'held' && isAside && staging.use === 'lesson') return false;
+  if (state === 'held' && isAside && (staging.use === 'lesson' || frame.subject.isNamed))
+    return false;
   const isOfController = message.from === 'controller' || message.to === 'controller';
   // The outcome of a Try it leaves out the controller's messages, unless it is about them.
   return !(
@@ -149,11 +151,12 @@ function fetchOf(flight: Flight, frame: FrameData): Fetch {
   const traveller = travellerOf(flight, frame);
   const { summary } = flight.message;
   const isRejected = traveller.tone === 'bad' && flight.state !== 'lost';
-  const answer = summary.says === 'diverging' ? '≠' : '';
+  const answer = summary.says === 'diverging' ? '≠' : t().empty;
   return {
     ...traveller,
     offset: fetchOffsetOf(flight, frame.view),
     sign: isRejected ? '✗' : traveller.isResponse ? answer : null,
+    isTraced: flight.state !== 'waiting' || (frame.subject.isNamed && isAbout(frame, 'fetch')),
   };
 }
 
@@ -178,6 +181,10 @@ function requestOf(flight: Flight, frame: FrameData): Request {
   const isRejected = tone === 'bad' && flight.state !== 'lost';
   return {
     ...traveller,
+    // A consumer's fetch waits inside the broker, unless the step is about it.
+    isDelivered:
+      traveller.isDelivered ||
+      (flight.state === 'waiting' && isOfClient && !isAbout(frame, 'read')),
     kind: requestKindOf(message),
     count,
     client: isOfClient ? (isProducers === true ? 'producer' : 'consumer') : null,

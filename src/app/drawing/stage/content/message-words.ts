@@ -59,11 +59,10 @@ export function cardOf(message: MessageView, view: FrameView): NonNullable<Reque
   if (summary.says === 'proposedIsr' || summary.says === 'registeredIsr')
     return { title, detail: 'ISR', brokers: summary.isr };
   if (summary.says === 'metadata') return { title, ...newsIn(summary.end, message, view) };
-  return {
-    title,
-    detail: endsOf(message).requester === 'client' ? t().byOperator : '',
-    brokers: [],
-  };
+  const { requester } = endsOf(message);
+  return typeof requester === 'number'
+    ? { title, detail: t().from, brokers: [requester] }
+    : { title, detail: requester === 'client' ? t().byOperator : '', brokers: [] };
 }
 
 /** What a metadata update changes in the partition. It has the metadata log's records before offset `end`. */

@@ -37,7 +37,7 @@ export function rowsOf(
   const { view, staging } = frame;
   const { isr, leader, replicas } = view.partition;
   const hasIsr = view.open && isIntroduced(frame, 'isr');
-  return view.brokers.map((broker) => {
+  const rows = view.brokers.map((broker): Row => {
     const { brokerId, log } = broker;
     const role = roleOf(view, broker);
     const leads = role === 'leader' || role === 'deposed';
@@ -58,9 +58,19 @@ export function rowsOf(
           ? t().logEndsEarlier(log.endOffset)
           : null,
       watermark: hasWatermark ? watermarkOf(broker, role) : null,
-      bars: hasWatermark && leads ? barsOf(frame, broker) : [],
+      bars:
+        isIntroduced(frame, 'highWatermark') && (leads || leader === brokerId)
+          ? barsOf(frame, broker, leads && isUsable)
+          : [],
     };
   });
+  // Outlines on more than two rows would point at nothing, so the leader's stands for them.
+  const isPointedAt = ({ outline }: Row): boolean => outline !== null && outline !== 'pending';
+  return rows.filter(isPointedAt).length > 2
+    ? rows.map((row) =>
+        isPointedAt(row) && row.broker !== leader ? { ...row, outline: null } : row,
+      )
+    : rows;
 }
 
 function outlineOf(
@@ -99,10 +109,13 @@ function watermarkOf({ brokerId, highWatermark, log }: Broker, role: string): Wa
   };
 }
 
-function barsOf({ view }: FrameData, leader: Broker): readonly Bar[] {
+/** A leader that is down, or has not learned of its election, knows nothing of its followers. */
+function barsOf({ view }: FrameData, leader: Broker, isLeading: boolean): readonly Bar[] {
   const slowest = slowestFollowers(view, leader);
-  return followersOf(view, leader).map(({ brokerId, offset, counts }) => {
-    const state = slowest.includes(brokerId) ? 'holdsBack' : counts ? 'counts' : 'outside';
+  return followersOf(view, leader).map(({ brokerId, offset: known, counts }) => {
+    const offset = isLeading ? known : null;
+    const own = slowest.includes(brokerId) ? 'holdsBack' : counts ? 'counts' : 'outside';
+    const state = isLeading ? own : 'counts';
     return {
       follower: brokerId,
       to: offset,

@@ -90,8 +90,9 @@ export function factCard(lines: RuleCard['lines']): RuleCard {
   return { terms: [], sign: null, lines, setting: '', who: '', verdict: null, tone: 'plain' };
 }
 
-/** A high watermark that stays is no news while the leader has nothing above it. */
+/** Whether nothing needs doing: the leader is the preferred one, or has nothing above a high watermark that stays. */
 function isIdle({ positions, verdict }: Decision): boolean {
+  if ('error' in verdict) return verdict.error === 'ELECTION_NOT_NEEDED';
   return (
     verdict.kind === 'stays' &&
     positions.length > 0 &&

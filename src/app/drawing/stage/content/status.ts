@@ -9,7 +9,7 @@ import t from '#texts/stage';
 import type { FrameData } from '#worker/protocol/index';
 import { isIntroduced } from './attention';
 import type { Head, Tone, Words } from './content';
-import { isCutOff } from './faults';
+import { faultsOf, isCutOff } from './faults';
 import { isUnusable, pendingChanges, type Broker } from './replicas';
 
 const PLAIN: readonly Status['kind'][] = [
@@ -83,5 +83,12 @@ function changeOf({ view, cluster }: FrameData, { brokerId }: Broker): Words | n
   if (change === 'adding') return { text: t().joining, tone: 'ok' };
   if (change === 'removing') return { text: t().leaving, tone: 'warn' };
   if (adding.includes(brokerId)) return { text: t().newReplica, tone: 'warn' };
-  return removing.includes(brokerId) ? { text: t().toBeRemoved, tone: 'warn' } : null;
+  if (removing.includes(brokerId)) return { text: t().toBeRemoved, tone: 'warn' };
+  const faults = faultsOf(view).filter(({ owner }) => owner === brokerId);
+  const { state, peer } = faults.find((fault) => fault.state === 'cut') ?? faults[0] ?? {};
+  if (peer === undefined) return null;
+  if (state !== 'cut')
+    return { text: state === 'held' ? t().heldLink : t().slowLink, tone: 'warn' };
+  if (typeof peer === 'number') return { text: t().noLinkTo(peer), tone: 'bad' };
+  return { text: peer === 'client' ? t().noClients : t().noController, tone: 'bad' };
 }

@@ -173,10 +173,10 @@ export const unflushed = explainedMark<Size>(
 );
 
 interface BarProps {
-  /** The left end of the bar's track, its length, and how much of that is filled. */
+  /** The left end of the bar's track, its length, and how much of that is filled; null without any fetch. */
   readonly x: number;
   readonly length: number;
-  readonly filled: number;
+  readonly filled: number | null;
   readonly height: number;
 }
 
@@ -192,7 +192,7 @@ function barMark(
       const box = { x, y: -height / 2, width: length, height };
       return [
         rect(box, height / 2, { fill: 'well' }),
-        rect({ ...box, width: Math.max(height, filled) }, height / 2, paint),
+        rect({ ...box, width: filled === null ? 0 : Math.max(height, filled) }, height / 2, paint),
       ];
     },
     { x: -28, length: 56, filled: sample, height: 9 },
@@ -230,14 +230,15 @@ export const tick = explainedMark<number>(
   32,
 );
 
+/** A tag keeps its width while its number counts. */
 export function tagWidth(words: string, { small, k }: Scale): number {
-  return widthOf(words, small) + 26 * k;
+  return widthOf(words.replace(/\d/g, '0'), small) + 26 * k;
 }
 
-/** Words on a pill. */
+/** Words on a pill. Its `tail` lies under a control to its right. */
 export const tag = plainMark<
-  Words & { height: number; look: 'solid' | 'hollow' | 'pale'; width?: number | undefined }
->('tag', 'labels', ({ text, tone, height, look, width }, scale) => {
+  Words & { height: number; look: 'solid' | 'hollow' | 'pale'; width?: number; tail?: number }
+>('tag', 'labels', ({ text, tone, height, look, width, tail = 0 }, scale) => {
   const colour = tone === 'plain' ? 'ink' : tone;
   const box = boxAt(ORIGIN, { width: width ?? tagWidth(text, scale), height });
   const [paint, ink] = {
@@ -248,7 +249,10 @@ export const tag = plainMark<
       tone === 'plain' ? 'ink2' : tone,
     ] as const,
   }[look];
-  return [rect(box, height / 2, paint), centred(text, ORIGIN, scale.small, ink, box.width - 4)];
+  return [
+    rect({ ...box, width: box.width + tail }, height / 2, paint),
+    centred(text, ORIGIN, scale.small, ink, box.width - 4),
+  ];
 });
 
 export const scrollBar = explainedMark<{ bar: Box; thumb: Box }>(

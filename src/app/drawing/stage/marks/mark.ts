@@ -4,7 +4,7 @@ import type { Selection } from '#core/model';
 import type legend from '#texts/legend';
 import type { Box, Point } from '../../../ui/layout/geometry';
 import type { Link, Window } from '../content/content';
-import type { Shape } from './shapes';
+import { ORIGIN, type Shape } from './shapes';
 
 export type LegendName = keyof ReturnType<typeof legend>;
 
@@ -41,7 +41,7 @@ export interface Target {
   /** The order of the tab stops. Of the targets with the same `group`, the first is a tab stop, and the arrow keys reach the others. */
   readonly order: number;
   readonly group?: string;
-  /** A click toggles this link, also on the wire. */
+  /** A click toggles this link, also on the wire, whose points are the artboard's. */
   readonly link?: Link & { readonly wire: readonly Point[] };
   /** The target is the scroll bar of this window. */
   readonly scrolls?: Window;
@@ -82,6 +82,24 @@ export interface Mark extends Placing {
   readonly name: string;
   readonly layer: number;
   readonly shapes: readonly Shape[];
+  /** Set while its position or its scale changes. */
+  readonly isMoving?: true;
+}
+
+function hasTransform(mark: Mark): boolean {
+  return mark.isMoving === true || (mark.scale ?? 1) !== 1;
+}
+
+/** Each transform adds to the cost of every paint, so a mark at rest has none. */
+export function transformOf(mark: Mark): string | undefined {
+  return hasTransform(mark)
+    ? `translate(${mark.x} ${mark.y}) scale(${mark.scale ?? 1})`
+    : undefined;
+}
+
+/** The point from which a mark's shapes are drawn, inside its transform. */
+export function originOf(mark: Mark): Point {
+  return hasTransform(mark) ? ORIGIN : mark;
 }
 
 export interface Definition<Props> {

@@ -126,6 +126,10 @@ export const session = explainedMark<{ radius: number; share: number }>(
   ({ radius, share }) => [
     disc(ORIGIN, radius, { fill: 'stage' }),
     ...ring(radius, share, radius * 0.3),
+    glyph('heartbeat', ORIGIN, radius * 1.25, {
+      stroke: share < 1 ? 'warn' : 'bad',
+      strokeWidth: 2.2,
+    }),
   ],
   { radius: 14, share: 0.6 },
 );
@@ -152,7 +156,7 @@ export function fetchWidth(look: FetchLook, { k, small }: Scale): number {
   return word + (look.epoch === null ? 16 : 42) * k;
 }
 
-/** A follower's fetch. One that is too small for its word is blank. */
+/** A follower's fetch. One that is too small for its word has an arrow towards the leader's log, or away from it. */
 export const fetchCarrier = explainedMark<CarrierProps>(
   'fetch',
   'flights',
@@ -175,6 +179,13 @@ export const fetchCarrier = explainedMark<CarrierProps>(
         anchor: 'middle',
         room,
       }),
+      glyph(
+        'chevron',
+        ORIGIN,
+        fits || hasEpoch || isBacking ? 0 : 0.9 * height,
+        { stroke: inkOf(tone), strokeWidth: 3.4 },
+        own === null ? 180 : 0,
+      ),
       ...(hasEpoch
         ? hexagon(epoch, { x: fits && word !== '' ? width / 2 - radius - 4 * k : 0, y: 0 }, radius)
         : []),

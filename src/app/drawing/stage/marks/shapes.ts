@@ -1,6 +1,7 @@
 /** The five shapes that every mark is made of. Their coordinates count from the mark's own position. */
 import type { Box, Point } from '../../../ui/layout/geometry';
 import { textWidth, type Font } from '../../../ui/layout/text';
+import { pointText } from '../../paths';
 import type { Tone } from '../content/content';
 
 /** The name of a colour in theme.css. */
@@ -41,21 +42,37 @@ export type Shape =
 
 export const ORIGIN: Point = { x: 0, y: 0 };
 
-/** Paths in a square of 24 around the origin. */
+/** Paths in a square of 24 around the origin. Each has only pairs of absolute coordinates, so that `glyphPath` can move them. */
 const GLYPHS = {
-  check: 'M-7 .5l4.5 4.5L7-4.5',
-  cross: 'M-6-6L6 6M6-6L-6 6',
-  pause: 'M-3.5-6V6M3.5-6V6',
-  clock: 'M0-5v5l3 2M0-8.5a8.5 8.5 0 1 0 .01 0',
-  cut: 'M-4-3L8 6M-4 3L8-6M-6-7.5a2.5 2.5 0 1 0 .01 0M-6 2.5a2.5 2.5 0 1 0 .01 0',
-  arrow: 'M-7 0H7M1-6l6 6-6 6',
-  chevron: 'M-3-6l6 6-6 6',
-  crown: 'M-8-4l4.5 4L0-6l3.5 6L8-4 6.2 6H-6.2z',
-  hexagon: 'M0-10.3l8.9 5.15v10.3L0 10.3l-8.9-5.15v-10.3z',
-  envelope: 'M-8-6H8V6H-8zM-8-5L0 1l8-6',
-  heartbeat: 'M-9 0h3.5l3-6.5 5 13 3-6.5H9',
-  disk: 'M-8-6a8 3 0 0 0 16 0 8 3 0 0 0-16 0V6a8 3 0 0 0 16 0V-6',
+  check: 'M-7 .5L-2.5 5 7 -4.5',
+  cross: 'M-6 -6L6 6M6 -6L-6 6',
+  pause: 'M-3.5 -6L-3.5 6M3.5 -6L3.5 6',
+  clock:
+    'M0 -5L0 0 3 2M0 -8.5C4.7 -8.5 8.5 -4.7 8.5 0S4.7 8.5 0 8.5 -8.5 4.7 -8.5 0 -4.7 -8.5 0 -8.5',
+  cut: 'M8 6L-4 -3C-7 0 -11 -4 -8 -7S-1 -6 -4 -3M8 -6L-4 3C-7 0 -11 4 -8 7S-1 6 -4 3',
+  arrow: 'M-7 0L7 0M1 -6L7 0 1 6',
+  chevron: 'M-3 -6L3 0 -3 6',
+  crown: 'M-8 -4L-3.5 0 0 -6 3.5 0 8 -4 6.2 6 -6.2 6z',
+  hexagon: 'M0 -10.3L8.9 -5.15 8.9 5.15 0 10.3 -8.9 5.15 -8.9 -5.15z',
+  envelope: 'M-8 -6L8 -6 8 6 -8 6zM-8 -5L0 1 8 -5',
+  heartbeat: 'M-9 0L-5.5 0 -2.5 -6.5 2.5 6.5 5.5 0 9 0',
+  disk: 'M-8 -6C-8 -2 8 -2 8 -6S-8 -10 -8 -6L-8 6C-8 10 8 10 8 6L8 -6',
 };
+
+/** A glyph's path in its place. With a transform instead, the browser would repaint the stage whenever the glyph's mark moves. */
+export function glyphPath(
+  { d, x, y, size, angle }: Extract<Shape, { kind: 'glyph' }>,
+  origin: Point,
+): string {
+  const turn = (angle * Math.PI) / 180;
+  const [cos, sin] = [(Math.cos(turn) * size) / 24, (Math.sin(turn) * size) / 24];
+  return d.replace(/([-.\d]+) ([-.\d]+)/g, (_, right: string, down: string) =>
+    pointText({
+      x: origin.x + x + Number(right) * cos - Number(down) * sin,
+      y: origin.y + y + Number(right) * sin + Number(down) * cos,
+    }),
+  );
+}
 
 export type Glyph = keyof typeof GLYPHS;
 

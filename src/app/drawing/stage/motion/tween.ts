@@ -81,15 +81,16 @@ function entering(mark: Mark, clock: Clock): Mark {
 }
 
 function posed(from: Pose, to: Mark, { now }: Clock): Mark {
-  const made = { ...to };
-  if (from.x !== to.x || from.y !== to.y) {
+  const scale = { from: from.scale ?? 1, to: to.scale ?? 1 };
+  const travels = from.x !== to.x || from.y !== to.y;
+  const made: Mark = travels || scale.from !== scale.to ? { ...to, isMoving: true } : { ...to };
+  if (travels) {
     const [start, end] = [from.stop ?? 0, to.stop ?? 0];
     const corners = to.way?.slice(Math.min(start, end) + 1, Math.max(start, end)) ?? [];
     const way = [from, ...(start < end ? corners : corners.toReversed()), to];
     withGetter(made, 'x', () => pointAlong(way, now()).x);
     withGetter(made, 'y', () => pointAlong(way, now()).y);
   }
-  const scale = { from: from.scale ?? 1, to: to.scale ?? 1 };
   if (scale.from !== scale.to) withGetter(made, 'scale', () => between(scale, now()));
   const opacity = { from: from.opacity ?? 1, to: to.opacity ?? 1 };
   // A request that disappears into its receiver, or under another, does so at the end of its way.

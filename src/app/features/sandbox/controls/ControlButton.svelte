@@ -60,6 +60,15 @@
     width: var(--side);
     padding: 0;
   }
+  /* It looks lower than it is, and keeps the size that a pointer needs. */
+  .icon:is(.power, .pause, .resume, .menu) {
+    border-width: 2px 1px;
+    border-style: solid;
+    background-clip: padding-box;
+  }
+  .icon:not(:hover) {
+    border-color: transparent;
+  }
   svg {
     flex: none;
     width: 1.15em;
@@ -75,7 +84,7 @@
   }
   .repair {
     border-color: var(--accent);
-    background: var(--accent);
+    background-color: var(--accent);
     color: var(--on-accent);
   }
   .repair svg {
