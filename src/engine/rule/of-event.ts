@@ -97,6 +97,20 @@ export function decisionIn(event: SimulationEvent, view: ClusterView): Decision 
       return event.reason === 'outOfRange' || event.reason === 'truncated'
         ? decided('consumer', first, { kind: 'resetsPosition' })
         : null;
+    // The rejection of a simulated consumer's fetch has no frame of its own.
+    case 'LeaderDiscovered': {
+      const { client, source, leaderEpoch } = event;
+      const refused = view.clients?.consumers.find(({ name }) => name === client)?.lastRejection;
+      if (refused?.error !== 'FENCED_LEADER_EPOCH' || refused.atMs !== view.nowMs) return null;
+      const epochs = compare(
+        'epoch of the request',
+        refused.leaderEpoch ?? -1,
+        '>=',
+        'own leader epoch',
+        leaderEpoch,
+      );
+      return decided(by(source), [checkOf(epochs)], { kind: 'rejects', error: refused.error });
+    }
     case 'ClientAnswered': {
       const { broker, error, api, values } = event;
       if (error !== null) return rejection(broker, error, why, view);

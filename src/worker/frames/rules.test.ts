@@ -194,7 +194,9 @@ function agrees(rule: Rule, { event, before, after }: Frame): boolean {
       );
     case 'rejects':
       return (
-        Object.values(event).includes(verdict.error) &&
+        (event.type === 'LeaderDiscovered'
+          ? signs === '<'
+          : Object.values(event).includes(verdict.error)) &&
         (!allMet || verdict.error === 'ELECTION_NOT_NEEDED')
       );
     case 'fails':

@@ -166,7 +166,7 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
   const count = Math.min(LINES_MAX, Math.floor((box.height - y) / pitch));
   const lines = firstLines(content, count);
   const errors = wrapped(lines.findLast(({ error }) => error !== undefined)?.error ?? '', {
-    room: width,
+    room: width + 6 * k,
     size: small,
     weight: 500,
   });
@@ -181,7 +181,7 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
         shapes.push(
           text(words, { x, y: y + 0.4 * small }, small, {
             ...QUIET,
-            room: width,
+            room: width + 6 * k,
           }),
         );
         y += 1.2 * small;

@@ -280,7 +280,12 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
     label(art, { key, x, y }, [text(value, ORIGIN, small, { ...QUIET, ...look })]);
   const every = Math.ceil((`${first + slots}`.length * small * 0.65) / grid.pitch);
   const [start, end] = [grid.edgeX(0), grid.edgeX(Infinity)];
-  const bar = { x: 0, y: -1.5 * k, width: end - start, height: 3 * k };
+  // Where it has room, the scroll bar stands before the numbers, because next to them it seems to mark some offsets.
+  const length = art.isRoomy ? 104 : end - start;
+  const barAt = art.isRoomy
+    ? { x: start - widthOf(t().offset, small, 500) - 22 - length, y: y + 1 }
+    : { x: start, y: y - small * 0.85 };
+  const bar = { x: 0, y: -2.5 * k, width: length, height: 5 * k };
   const width = Math.max(14 * k, (bar.width * slots) / total);
   const thumb = { ...bar, width, x: ((bar.width - width) * first) / Math.max(1, total - slots) };
   const description = d().window(first, Math.min(first + slots, total - 1) - 1, total - 1);
@@ -303,13 +308,7 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
       ? [words('epoch', grid.left + art.gutter.epochX, t().epochWord, { anchor: 'middle' })]
       : []),
     ...(total > slots
-      ? [
-          scrollBar(
-            art,
-            { key: 'scroll bar', x: start, y: y + small * (art.isRoomy ? 0.82 : -0.85), target },
-            { bar, thumb },
-          ),
-        ]
+      ? [scrollBar(art, { key: 'scroll bar', ...barAt, target }, { bar, thumb })]
       : []),
   ];
 }

@@ -151,7 +151,7 @@ function fetchOf(flight: Flight, frame: FrameData): Fetch {
   const traveller = travellerOf(flight, frame);
   const { summary } = flight.message;
   const isRejected = traveller.tone === 'bad' && flight.state !== 'lost';
-  const answer = summary.says === 'diverging' ? '≠' : t().empty;
+  const answer = summary.says === 'diverging' ? '≠' : t().reply;
   return {
     ...traveller,
     offset: fetchOffsetOf(flight, frame.view),
@@ -179,12 +179,14 @@ function requestOf(flight: Flight, frame: FrameData): Request {
   const stored =
     summary.says === 'appended' ? summary.offset : message.kind === 'Produce' ? logEnd : null;
   const isRejected = tone === 'bad' && flight.state !== 'lost';
+  // Unless the step is about them, a consumer's fetch waits inside the broker, and routine messages inside their sender.
+  const isInside =
+    flight.state === 'waiting'
+      ? isOfClient && !isAbout(frame, 'read')
+      : isAside && flight.state === 'moving' && flight.progress === 0;
   return {
     ...traveller,
-    // A consumer's fetch waits inside the broker, unless the step is about it.
-    isDelivered:
-      traveller.isDelivered ||
-      (flight.state === 'waiting' && isOfClient && !isAbout(frame, 'read')),
+    isDelivered: traveller.isDelivered || isInside,
     kind: requestKindOf(message),
     count,
     client: isOfClient ? (isProducers === true ? 'producer' : 'consumer') : null,

@@ -85,10 +85,18 @@ function outlineOf(
   if (isPending && isIntroduced(frame, 'isr')) return 'pending';
   const isSubject =
     highlight !== undefined && OF_ROWS.includes(highlight) && subject.brokers.includes(broker);
-  // Of several brokers, only those with news stand out.
-  return isSubject && (subject.brokers.length === 1 || status.tone !== 'plain')
-    ? status.tone
-    : null;
+  // Of several brokers, only those with news stand out, such as the one that has joined the ISR.
+  const { isr, leader } = view.partition;
+  const hasJoined = subject.events.some(
+    (event) =>
+      event.type === 'PartitionChanged' &&
+      broker !== leader &&
+      isr.includes(broker) &&
+      event.before?.isr.includes(broker) === false,
+  );
+  if (!isSubject) return null;
+  if (hasJoined) return 'ok';
+  return subject.brokers.length === 1 || status.tone !== 'plain' ? status.tone : null;
 }
 
 function watermarkOf({ brokerId, highWatermark, log }: Broker, role: string): Watermark {

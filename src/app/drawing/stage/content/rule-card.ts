@@ -2,6 +2,7 @@
 import { endsOf, type Flight } from '#core/flight';
 import { ISR_CONDITIONS } from '#core/isr-conditions';
 import type { Highlight } from '#core/subject';
+import { brokerOf } from '#core/view';
 import type { Operator } from '#core/why';
 import { checkOf, decided } from '#engine/rule/checks';
 import type { Check, Decision, Relation, Verdict } from '#engine/rule/rule';
@@ -11,7 +12,7 @@ import conditions from '#texts/conditions';
 import t from '#texts/rule-card';
 import type { FrameData } from '#worker/protocol/index';
 import type { Keyframe } from '../motion/keyframe';
-import { isIntroduced, pointedAt, type Attention } from './attention';
+import { isAbout, isIntroduced, pointedAt, type Attention } from './attention';
 import type { RuleCard, Term, Tone, Words } from './content';
 import { factsOf } from './facts';
 
@@ -73,14 +74,22 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
     frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);
   const isOpen =
     frame.isAsked === true || checked?.state === 'checking' || known < decision.checks.length;
-  const values = valuesOf(decision, { known, isOpen });
+  const values = valuesOf(decision, { known, isOpen, hasMinimum: isAbout(frame, 'minIsr') });
   // Under several comparisons, a setting would seem to belong to the last.
-  const hasSetting = values.terms.length > 0 && isIntroduced(frame, 'logEndOffset');
+  const hasSetting =
+    values.terms.length > 0 && kind !== 'acknowledges' && isIntroduced(frame, 'logEndOffset');
   return {
     ...values,
+    terms: isOvertaken(decision, frame)
+      ? values.terms.map((term) => ({ ...term, label: t().atThatTime(term.label) }))
+      : values.terms,
     setting: hasSetting ? (decision.settings.at(-1) ?? '') : '',
     // That the leader waits or proposes would be an answer too.
-    who: isOpen ? t().whatFollows : deciderText(decision),
+    who: isOpen
+      ? t().whatFollows
+      : isConfirmed(decision, frame)
+        ? t().confirmed
+        : deciderText(decision),
     verdict: isOpen ? '?' : verdictText(decision.verdict),
     tone: isOpen || isIdle(decision) ? 'plain' : VERDICTS[kind][0],
   };
@@ -97,6 +106,26 @@ function isIdle({ positions, verdict }: Decision): boolean {
     verdict.kind === 'stays' &&
     positions.length > 0 &&
     positions.every(({ value }) => (value ?? 0) <= verdict.offset)
+  );
+}
+
+/** Whether the controller has made the change that the leader proposed. */
+function isConfirmed({ verdict }: Decision, { view }: FrameData): boolean {
+  if (verdict.kind !== 'proposesAddition' && verdict.kind !== 'proposesRemoval') return false;
+  const joins = verdict.kind === 'proposesAddition';
+  return verdict.brokers.every((broker) => view.partition.isr.includes(broker) === joins);
+}
+
+/** Whether the high watermark that a follower had to reach has moved on since. */
+function isOvertaken(
+  { verdict, decider, checks: [check] }: Decision,
+  { view }: FrameData,
+): boolean {
+  return (
+    verdict.kind === 'proposesAddition' &&
+    check !== undefined &&
+    'right' in check &&
+    check.right.value !== brokerOf(view, Number(decider))?.highWatermark
   );
 }
 
@@ -148,11 +177,14 @@ function hasConditions({ decider, checks, verdict }: Decision): boolean {
 /** `known` is how many of MiniKafka's conditions have been evaluated. */
 function valuesOf(
   decision: Decision,
-  { known, isOpen }: { known: number; isOpen: boolean },
+  { known, isOpen, hasMinimum }: { known: number; isOpen: boolean; hasMinimum: boolean },
 ): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
   const { positions, checks: all, verdict } = decision;
   // A follower joins the ISR by its first comparison. The second says the same of the leader epoch's start.
-  const checks = verdict.kind === 'proposesAddition' ? all.slice(0, 1) : all;
+  // An acknowledgement's second comparison is news only in a step about min.insync.replicas.
+  const isByFirst =
+    verdict.kind === 'proposesAddition' || (verdict.kind === 'acknowledges' && !hasMinimum);
+  const checks = isByFirst ? all.slice(0, 1) : all;
   const [only, second] = checks;
   if (only !== undefined && second === undefined && 'left' in only)
     return { terms: termsOf(only), sign: SIGNS[only.operator], lines: [] };

@@ -1,4 +1,5 @@
 /** The two or three words under a broker's name. */
+import { sort } from 'd3';
 import type { Highlight } from '#core/subject';
 import { lagsOf } from '#core/timeouts';
 import { zoneOfBroker } from '#core/zone-view';
@@ -75,7 +76,7 @@ export function headOf(frame: FrameData, broker: Broker): Omit<Head, 'descriptio
 const STATES = { running: 'running', paused: 'paused', crashed: 'down', stopped: 'down' } as const;
 
 /** What is happening to a broker that has no graver status. */
-function changeOf({ view, cluster }: FrameData, { brokerId }: Broker): Words | null {
+function changeOf({ view, cluster }: FrameData, { brokerId, believes }: Broker): Words | null {
   if (isCutOff(view, brokerId)) return { text: t().cutOff, tone: 'bad' };
   if (cluster !== undefined) return null;
   const { adding = [], removing = [] } = view.partition;
@@ -84,8 +85,11 @@ function changeOf({ view, cluster }: FrameData, { brokerId }: Broker): Words | n
   if (change === 'removing') return { text: t().leaving, tone: 'warn' };
   if (adding.includes(brokerId)) return { text: t().newReplica, tone: 'warn' };
   if (removing.includes(brokerId)) return { text: t().toBeRemoved, tone: 'warn' };
-  const faults = faultsOf(view).filter(({ owner }) => owner === brokerId);
-  const { state, peer } = faults.find((fault) => fault.state === 'cut') ?? faults[0] ?? {};
+  const [{ state, peer } = {}] = sort(
+    faultsOf(view).filter(({ owner }) => owner === brokerId),
+    (fault) => fault.state !== 'cut',
+    (fault) => fault.peer !== believes?.leader,
+  );
   if (peer === undefined) return null;
   if (state !== 'cut')
     return { text: state === 'held' ? t().heldLink : t().slowLink, tone: 'warn' };
