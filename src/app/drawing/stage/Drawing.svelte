@@ -14,6 +14,8 @@
     readonly description: string;
     readonly id?: string;
     readonly isInteractive?: boolean;
+    /** Whether the scissors of healthy links appear only while the pointer or the focus is on the stage. */
+    readonly hidesHandles?: boolean;
     readonly testId?: string | undefined;
     readonly children?: Snippet;
   }
@@ -25,6 +27,7 @@
     description,
     id,
     isInteractive = false,
+    hidesHandles = false,
     testId,
     children,
   }: Props = $props();
@@ -32,7 +35,7 @@
 
 <svg
   {id}
-  class="stage"
+  class={['stage', { hidesHandles }]}
   {width}
   {height}
   viewBox="{viewBox.x} {viewBox.y} {viewBox.width} {viewBox.height}"
@@ -71,5 +74,10 @@
     forced-color-adjust: none;
     /* Text keeps the widths that the artboard expects at any scale. */
     text-rendering: geometricPrecision;
+  }
+  @media (hover: hover) {
+    :global(:not(:hover, :focus-within)) > .hidesHandles [data-mark='handle'] {
+      visibility: hidden;
+    }
   }
 </style>

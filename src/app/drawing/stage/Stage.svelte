@@ -72,6 +72,7 @@
   {width}
   {height}
   description={describeStage(frame)}
+  hidesHandles={needs !== null && needs.isInvitation !== true}
   isInteractive={handlers.onselect !== undefined}
   testId={frame.cluster === undefined ? undefined : 'cluster-view'}
 >

@@ -166,7 +166,7 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
   const count = Math.min(LINES_MAX, Math.floor((box.height - y) / pitch));
   const lines = firstLines(content, count);
   const errors = wrapped(lines.findLast(({ error }) => error !== undefined)?.error ?? '', {
-    room: width + 6 * k,
+    room: width + 7 * k,
     size: small,
     weight: 500,
   });
@@ -181,7 +181,7 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
         shapes.push(
           text(words, { x, y: y + 0.4 * small }, small, {
             ...QUIET,
-            room: width + 6 * k,
+            room: width + 7 * k,
           }),
         );
         y += 1.2 * small;
@@ -234,8 +234,20 @@ function lowList(content: ListCard, place: CardPlace): Filled {
 
 function fields(content: FieldCard, { box, art }: CardPlace, isLow: boolean): Filled {
   const { k, small, title } = art;
-  const { leader, epoch, isr, extra } = content;
+  const { leader, epoch, isr } = content;
   const { width, height } = box;
+  // A few brokers, such as the fenced ones, are a fourth field.
+  const named = content.extra?.brokers.length ?? 0;
+  const fourth =
+    art.isRoomy &&
+    !isLow &&
+    named > 0 &&
+    named <= 2 &&
+    (isr?.length ?? 0) <= 3 &&
+    width >= 18.5 * small
+      ? content.extra
+      : null;
+  const extra = fourth === null ? content.extra : null;
   const x = 14 * k;
   const radius = Math.min(small * 0.74, 11.5);
   const [upper, lower] = isLow ? [0.26, 0.69] : extra === null ? [0.52, 0.76] : [0.44, 0.64];
@@ -281,6 +293,14 @@ function fields(content: FieldCard, { box, art }: CardPlace, isLow: boolean): Fi
             ...hexagon(epoch, { x: epochX + radius, y: valueY }, radius * 1.12),
           ]),
       ...(isr === null ? [] : field('ISR', isrX, isr, 'ok')),
+      ...(fourth === null
+        ? []
+        : field(
+            fourth.text,
+            isrX + Math.max(2, isr?.length ?? 0) * (2 * radius + 2 * k) + 9 * k,
+            fourth.brokers,
+            'ink2',
+          )),
       ...(extra === null
         ? []
         : [

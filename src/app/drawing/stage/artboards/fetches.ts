@@ -10,7 +10,7 @@ import { bottomOf, type Point, type Size } from '../../../ui/layout/geometry';
 import type { Content, Fetch, Link } from '../content/content';
 import { emptySlot, RECORDS } from '../marks/logs';
 import { LAYERS, type Mark, type Placing } from '../marks/mark';
-import { arrowhead, count, fetchCarrier, fetchWidth, innerWire } from '../marks/network';
+import { arrowhead, count, fetchCarrier, fetchWidth, innerWire, port } from '../marks/network';
 import { epochColour, ORIGIN, rect } from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { ORDER, targetOf } from './picture';
@@ -78,7 +78,10 @@ export function fetchMarks(
       hasHome &&
       own.some(
         ({ at, isTraced, isStuck, record }) =>
-          isTraced && (at === side || (record !== null && !isStuck)),
+          at === side ||
+          (side === 'requester'
+            ? isTraced && at === 'receiver' && !isStuck
+            : record !== null && !isStuck),
       );
     const edge = grid.edgeX(Infinity);
     const points = [
@@ -107,6 +110,7 @@ export function fetchMarks(
           busy: colour,
         }),
       ),
+      ...(source.barYs.has(link.broker) ? [] : [port(grid.art, at('fetch port', way[3]), null)]),
       ...(hasHome && follower.state !== 'down'
         ? [
             emptySlot(grid.art, at(`slot ${follower.next}`, way[0]), {

@@ -26,7 +26,7 @@ import { type Grid, type PlacedRow } from './rows';
 
 const QUIET = { fill: 'ink2', weight: 500 } as const;
 /** The width of the control for min.insync.replicas. */
-const MINIMUM_WIDTH = 144;
+const MINIMUM_WIDTH = 154;
 
 export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content): readonly Mark[] {
   const { art, record: size, pitch } = grid;

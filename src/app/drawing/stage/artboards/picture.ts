@@ -2,7 +2,7 @@ import type { ControlledThing } from '#core/control';
 import type { BrokerId, EndPoint, Offset } from '#core/ids';
 import type { CardName } from '#worker/protocol/index';
 import { boxAt, type Box, type Point, type Size } from '../../../ui/layout/geometry';
-import type { Selectable, Window } from '../content/content';
+import type { Selectable, Tone, Window } from '../content/content';
 import type { Mark, Target } from '../marks/mark';
 import { ORIGIN } from '../marks/shapes';
 
@@ -23,6 +23,7 @@ export interface Enclosure {
   readonly members: readonly BrokerId[];
   readonly box: Box;
   readonly radius: number;
+  readonly tone: Tone;
 }
 
 /** Where things are, for a feature that draws over the picture. */

@@ -2,7 +2,7 @@
 import { sum } from 'd3';
 import type { Offset } from '#core/ids';
 import { bottomOf, boxAt, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
-import type { Content, Row } from '../content/content';
+import type { Content, Row, Tone } from '../content/content';
 import type { Artboard, Density } from './artboards';
 import { CONTROL, type ControlNeeds, type Enclosure } from './picture';
 
@@ -83,7 +83,11 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
   const controls = controlsPlace(art, rows.length, needs);
   const taken = controls === 'beside' ? BESIDE : 0;
   const pitch = (art.track.width - taken) / window.slots;
-  const height = Math.min(art.track.width / art.track.slots - 8 * k, 54, base * 0.86 - 6 * k);
+  const height = Math.min(
+    art.track.width / art.track.slots - 8 * k,
+    54,
+    Math.max(0.66 * base, Math.min(0.86 * base - 6 * k, 34)),
+  );
   const start = room.y + (room.height - fixed - base * rows.length) / 2;
   let top = start;
   const placed = rows.map((row, at): PlacedRow => {
@@ -103,7 +107,7 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
     art,
     density,
     rows: placed,
-    enclosures: enclosuresOf(placed, pad, k),
+    enclosures: enclosuresOf(placed, pad, k, content.isr?.tone ?? 'ok'),
     left: room.x,
     right: rightOf(room),
     controls,
@@ -115,7 +119,12 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
 }
 
 /** Members that are not adjacent get separate enclosures. */
-function enclosuresOf(rows: readonly PlacedRow[], pad: number, k: number): readonly Enclosure[] {
+function enclosuresOf(
+  rows: readonly PlacedRow[],
+  pad: number,
+  k: number,
+  tone: Tone,
+): readonly Enclosure[] {
   const runs: PlacedRow[][] = [];
   for (const [at, row] of rows.entries())
     if (row.inIsr && rows[at - 1]?.inIsr === true) runs.at(-1)?.push(row);
@@ -130,6 +139,7 @@ function enclosuresOf(rows: readonly PlacedRow[], pad: number, k: number): reado
         height: bottomOf(run.at(-1)?.box ?? box) - box.y + 2 * pad,
       },
       radius: Math.min(17 * k, base * 0.36) + pad,
+      tone,
     })),
   );
 }

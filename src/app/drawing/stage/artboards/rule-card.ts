@@ -49,14 +49,14 @@ export function ruleMarks(rule: RuleCard, box: Box, art: Artboard): readonly Mar
     testId: 'rule',
     order: ORDER.controller,
   });
-  const height = box.height - (setting === '' ? 0 : art.small + 4 * k);
+  const height = box.height - (setting === '' ? 0 : art.small + 7 * k);
   return [
     card(art, { ...at('card'), target }, { box: own, tone }),
     label(art, at('values'), [
       ...(terms.length > 0 ? termShapes : lineShapes)(rule, { ...left, height }, art),
       text(
         setting,
-        { x: left.x + left.width / 2, y: box.height - art.small / 2 - 8 * k },
+        { x: left.x + left.width / 2, y: box.height - art.small / 2 - 10 * k },
         art.small,
         { ...QUIET, anchor: 'middle', room: left.width + 16 * k },
       ),
@@ -77,7 +77,7 @@ function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Ar
   );
   const labelsHeight =
     Math.max(...labels.map(({ length }) => length)) * 1.15 * small + (hasChips ? 6 * k : 0);
-  const large = Math.min(36 * k, room.height - labelsHeight - 12 * k);
+  const large = Math.min(36 * k, 0.38 * room.height + 2, room.height - labelsHeight - 12 * k);
   const y = (room.height - labelsHeight) / 2 - k;
   const valueRoom = pitch - (sign === null ? 2 : 38 * k);
   const size = Math.max(

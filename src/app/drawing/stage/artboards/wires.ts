@@ -118,15 +118,11 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
   if (other === undefined) return null;
   // The wire of a fetch is drawn with the fetch.
   if (isFetched) return { wires: [], sign: { x: left + art.gutter.signX, y: row.y }, angle: 180 };
-  const isBelow = other.y > row.y;
-  const next = grid.rows[grid.rows.indexOf(row) + (isBelow ? 1 : -1)] ?? other;
-  const edges = (to: PlacedRow) =>
-    isBelow ? [bottomOf(row.box), to.box.y] : [row.box.y, bottomOf(to.box)];
-  const [from = 0, to = 0] = edges(next);
-  const x = right - 6 * art.k;
-  const reach = (isBelow ? 12 : -12) * art.k;
-  const wires = [edges(other).map((y, end) => ({ x, y: y + (end === 0 ? -reach : reach) }))];
-  return { wires, sign: { x, y: (from + to) / 2 }, angle: isBelow ? 270 : 90 };
+  // Two brokers that do not fetch from each other have a wire only while their link has a fault.
+  const side = Math.sign(other.y - row.y);
+  const x = left + art.gutter.laneX + art.gutter.laneWidth;
+  const sign = { x, y: side > 0 ? bottomOf(row.box) : row.box.y };
+  return { wires: [[row.y, other.y].map((y) => ({ x, y }))], sign, angle: side > 0 ? 270 : 90 };
 }
 
 export function linkSign(
@@ -207,9 +203,9 @@ export function wireMarks(
           { points, state, isIdle, busy },
         ),
       );
-      const end = points.at(-1);
-      if (peer === 'client' && end)
-        marks.push(port(art, { key: `${key} port ${at}`, ...end }, null));
+      const ends = peer === 'controller' ? [] : points.slice(peer === 'client' ? -1 : 0);
+      for (const [place, end] of ends.entries())
+        marks.push(port(art, { key: `${key} port ${at} ${place}`, ...end }, null));
     }
     if (silence !== null)
       marks.push(

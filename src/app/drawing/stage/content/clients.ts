@@ -42,13 +42,24 @@ function requestOutcome(frame: FrameData, request: TrackedProduce): Words {
   return { text: status === 'lost' ? t().lost : t().rejected, tone: 'bad' };
 }
 
-function recordOutcome(frame: FrameData, { state, offset }: ProducedRecordView): Words {
+/** Whether a record lies above the high watermark of a leader at which a write waits. The cluster view lacks the logs to tell. */
+function isAwaited({ view, cluster }: FrameData, value: RecordValue): boolean {
+  return view.waiters.some(({ broker }) => {
+    const { log, highWatermark = 0 } = brokerOf(view, broker) ?? {};
+    return (
+      cluster !== undefined ||
+      log?.records.some((each) => each.value === value && each.offset >= highWatermark) === true
+    );
+  });
+}
+
+function recordOutcome(frame: FrameData, { state, offset, value }: ProducedRecordView): Words {
   // With acks=0, the callback reports success without any response.
   const isSentOnly = offset === -1;
   if (state === 'lost') return { text: isSentOnly ? t().sentAndLost : t().lost, tone: 'bad' };
   if (state === 'acknowledged')
     return isSentOnly ? { text: t().sent, tone: 'plain' } : { text: t().acknowledged, tone: 'ok' };
-  if (state === 'sending' && frame.view.waiters.length > 0)
+  if (state === 'sending' && isAwaited(frame, value))
     return { text: isIntroduced(frame, 'isr') ? t().waitingForIsr : t().waiting, tone: 'warn' };
   const tones = {
     failed: 'bad',

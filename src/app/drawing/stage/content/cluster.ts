@@ -102,7 +102,8 @@ export function clusterContentOf(keyframe: Keyframe, attention: Attention = {}):
     controller: controllerCard(frame, partitions),
     rule: rule && { ...rule, who: ruled === undefined ? rule.who : cards().field(ruled, rule.who) },
     links: faultyLinksOf(frame),
-    requests: flightsOf(frame, flightsWith(keyframe, selected), selected).requests,
+    requests: flightsOf({ ...keyframe, flights: flightsWith(keyframe, selected) }, selected)
+      .requests,
     pointsAt: pointedCard(keyframe, attention),
   };
 }

@@ -194,7 +194,7 @@ export interface Fetch extends Traveller {
   readonly offset: Offset;
   /** What a response without records says, such as ✗. Null for a request. */
   readonly sign: string | null;
-  /** Whether its wire is drawn into the tracks. Otherwise only the part in the gutter is. */
+  /** Whether its wire is drawn as far as the follower's slot while it is at the leader. */
   readonly isTraced: boolean;
 }
 

@@ -11,10 +11,11 @@ import {
 } from '#core/flight';
 import type { Selection } from '#core/model';
 import { highlightOfMessage } from '#core/subject';
-import { brokerOf, type FrameView, type MessageView } from '#core/view';
+import { brokerOf, linkOf, type FrameView, type MessageView } from '#core/view';
 import { isOnSlowLink, stateOf } from '#engine/playback/route';
 import t from '#texts/stage';
 import type { FrameData } from '#worker/protocol/index';
+import type { Keyframe } from '../motion/keyframe';
 import { isAbout, isIntroduced } from './attention';
 import { rangeText } from './clients';
 import type { Fetch, Request, Tone } from './content';
@@ -23,8 +24,7 @@ import { cardOf, describeFlight } from './message-words';
 import { isDown } from './replicas';
 
 export function flightsOf(
-  frame: FrameData,
-  flights: readonly Flight[],
+  { frame, flights, isStop }: Keyframe,
   selected: number | null,
 ): { fetches: readonly Fetch[]; requests: readonly Request[] } {
   const shown = sort(
@@ -41,22 +41,31 @@ export function flightsOf(
     fetches: shown.filter(isFollowers).map((flight) => fetchOf(flight, frame)),
     requests: shown
       .filter((flight) => !isFollowers(flight))
-      .map((flight) => requestOf(flight, frame)),
+      .map((flight) => requestOf(flight, frame, isStop && flight.message.id !== selected)),
   };
 }
 
 function isShown({ message, state }: Flight, frame: FrameData): boolean {
   const { view, staging } = frame;
   const requester = brokerOf(view, Number(endsOf(message).requester));
-  if (isFetch(message))
+  // A message that says nothing is drawn at rest only on a link that the user holds, who can release it.
+  const isStranded = state === 'held' && linkOf(view, message.from, message.to)?.state !== 'held';
+  if (isFetch(message)) {
+    if (
+      isStranded &&
+      isResponse(message) &&
+      message.records.length === 0 &&
+      errorIn(message) === null
+    )
+      return false;
     // Once its follower is down, a fetch is drawn only while it is a request that is still in flight.
     return !(requester && isDown(requester) && (state === 'waiting' || isResponse(message)));
+  }
   const highlight = highlightOfMessage(message);
   const isAside =
     highlight === 'heartbeats' ||
     (highlight === 'metadata' && !isAbout(frame, 'metadata', 'controller'));
-  if (state === 'held' && isAside && (staging.use === 'lesson' || frame.subject.isNamed))
-    return false;
+  if (isAside && (isStranded || (state === 'held' && staging.use === 'lesson'))) return false;
   const isOfController = message.from === 'controller' || message.to === 'controller';
   // The outcome of a Try it leaves out the controller's messages, unless it is about them.
   return !(
@@ -160,7 +169,8 @@ function fetchOf(flight: Flight, frame: FrameData): Fetch {
   };
 }
 
-function requestOf(flight: Flight, frame: FrameData): Request {
+/** With `isStop`, the picture points at the step's subject by leaving other traffic out. */
+function requestOf(flight: Flight, frame: FrameData, isStop: boolean): Request {
   const { message, count = 1 } = flight;
   const { view } = frame;
   const traveller = travellerOf(flight, frame);
@@ -179,11 +189,11 @@ function requestOf(flight: Flight, frame: FrameData): Request {
   const stored =
     summary.says === 'appended' ? summary.offset : message.kind === 'Produce' ? logEnd : null;
   const isRejected = tone === 'bad' && flight.state !== 'lost';
-  // Unless the step is about them, a consumer's fetch waits inside the broker, and routine messages inside their sender.
+  const isRoutine = !traveller.isStuck && !isRejected && !isAbout(frame, highlight);
+  // A consumer's fetch waits inside the broker.
   const isInside =
-    flight.state === 'waiting'
-      ? isOfClient && !isAbout(frame, 'read')
-      : isAside && flight.state === 'moving' && flight.progress === 0;
+    isRoutine &&
+    (flight.state === 'waiting' ? isOfClient : isStop && frame.subject.isNamed && !hasCard);
   return {
     ...traveller,
     isDelivered: traveller.isDelivered || isInside,

@@ -25,7 +25,7 @@ export function contentOf(keyframe: Keyframe, slots: number, attention: Attentio
     ...clientCards(frame, attention),
     controller: controller && (wording?.controller?.(controller, frame) ?? controller),
   };
-  const { fetches, requests } = flightsOf(frame, flights, selected);
+  const { fetches, requests } = flightsOf({ ...keyframe, flights }, selected);
   return {
     ...cards,
     rows: rowsOf(frame, window, pointedAt(keyframe, attention)),

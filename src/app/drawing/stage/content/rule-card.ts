@@ -15,6 +15,7 @@ import type { Keyframe } from '../motion/keyframe';
 import { isAbout, isIntroduced, pointedAt, type Attention } from './attention';
 import type { RuleCard, Term, Tone, Words } from './content';
 import { factsOf } from './facts';
+import { faultRuleOf } from './fault-rule';
 
 const SIGNS: Readonly<Record<Operator, string>> = {
   '<': '<',
@@ -69,6 +70,9 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
     (isNews ? [] : factsOf(frame, pointedAt(keyframe, attention)));
   if (facts.length > 0) return factCard(facts);
   const { kind } = decision.verdict;
+  const isFreeStep = keyframe.isStop && frame.subject.isNamed && frame.staging.use === 'free play';
+  const ofFault = isFreeStep && !isNews && kind === 'highWatermark' ? faultRuleOf(frame) : null;
+  if (ofFault !== null && frame.isAsked !== true) return ofFault;
   if (!canState(frame, decision) || (kind === 'lost' && frame.hidesLoss === true)) return null;
   const known =
     frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);

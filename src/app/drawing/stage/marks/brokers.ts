@@ -68,18 +68,24 @@ export const pending = explainedMark<{ box: Box }>(
   { box: SAMPLE_BOX },
 );
 
-export const isrGround = plainMark<{ box: Box; radius: number }>(
-  'isr-ground',
-  'ground',
-  ({ box, radius }) => [rect(box, radius, { fill: 'ok-bg' })],
-);
+interface IsrLook {
+  readonly box: Box;
+  readonly radius: number;
+  readonly tone: Tone;
+}
+
+export const isrGround = plainMark<IsrLook>('isr-ground', 'ground', ({ box, radius, tone }) => [
+  rect(box, radius, { fill: `${tone}-bg` }),
+]);
 
 /** It lies over the rows, so that it can be seen to sweep across one. */
-export const isrEdge = explainedMark<{ box: Box; radius: number }>(
+export const isrEdge = explainedMark<IsrLook>(
   'enclosure',
   'lines',
-  ({ box, radius }, { k }) => [rect(box, radius, { stroke: 'ok-mark', strokeWidth: 2.2 * k })],
-  { box: grow(SAMPLE_BOX, 2), radius: 10 },
+  ({ box, radius, tone }, { k }) => [
+    rect(box, radius, { stroke: edgeOf(tone), strokeWidth: 2.2 * k }),
+  ],
+  { box: grow(SAMPLE_BOX, 2), radius: 10, tone: 'ok' },
 );
 
 interface Badge {

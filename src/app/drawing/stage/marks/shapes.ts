@@ -155,7 +155,14 @@ export function hexagon(epoch: number, at: Point, radius: number): Shape[] {
 
 /** A box with a shadow that needs no filter, which would be slow to paint. */
 export function raised(box: Box, radius: number, paint: Paint, lift = 2): Shape[] {
-  return [rect({ ...box, y: box.y + lift }, radius, { fill: 'shade' }), rect(box, radius, paint)];
+  return [
+    rect({ ...box, y: box.y + lift }, radius, {
+      fill: 'shade',
+      stroke: 'haze',
+      strokeWidth: 3 * lift,
+    }),
+    rect(box, radius, paint),
+  ];
 }
 
 export function inkOf(tone: Tone, plain: Colour = 'ink2'): Colour {

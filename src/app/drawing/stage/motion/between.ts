@@ -6,14 +6,10 @@ import type { Mark, Scale } from '../marks/mark';
 import { ORIGIN } from '../marks/shapes';
 import { tween, type Timing } from './tween';
 
-function enclosureMarks(
-  scale: Scale,
-  key: string,
-  { box, radius }: Pick<Enclosure, 'box' | 'radius'>,
-): Mark[] {
+function enclosureMarks(scale: Scale, key: string, enclosure: Enclosure): Mark[] {
   return [
-    isrGround(scale, { key: `ground ${key}`, ...ORIGIN }, { box, radius }),
-    isrEdge(scale, { key: `edge ${key}`, ...ORIGIN }, { box, radius }),
+    isrGround(scale, { key: `ground ${key}`, ...ORIGIN }, enclosure),
+    isrEdge(scale, { key: `edge ${key}`, ...ORIGIN }, enclosure),
   ];
 }
 

@@ -176,7 +176,6 @@
             {#each parts as part, index (index)}
               {#if typeof part === 'string'}
                 <span aria-live="polite">
-                  {#if alarm !== undefined}<span aria-hidden="true">✗</span>{/if}
                   {part}
                   {#if alarm !== undefined}<span class="visually-hidden">{alarm}</span>{/if}
                 </span>

@@ -43,7 +43,7 @@ export interface ControlLine {
   readonly id: string;
   /** Only for one setting, whose parts are joined. */
   readonly name?: string;
-  /** What is wrong with a setting. It is shown as a cross, and spoken. */
+  /** What is wrong with a setting. It is spoken, and turns the line red. */
   readonly alarm?: string;
   readonly parts: readonly (Button | string)[];
 }
@@ -175,10 +175,14 @@ function minimumLine({ frame }: ControlState): ControlLine {
   const counts = Array.from({ length: replicationFactor }, (_, index) => index + 1);
   const isAlarming =
     frame.cluster === undefined && view.open && view.partition.isr.length < effectiveMinIsrOf(view);
-  const line = stepper('minimum', t().minimum(minimum), neighboursOf(minimum, counts), (value) =>
-    view.capabilities.network
-      ? { command: alterConfig(topic, 'min.insync.replicas', value) }
-      : { restart: { minInsyncReplicas: String(value) } },
+  const line = stepper(
+    'minimum',
+    t()[isAlarming ? 'tooFew' : 'minimum'](minimum),
+    neighboursOf(minimum, counts),
+    (value) =>
+      view.capabilities.network
+        ? { command: alterConfig(topic, 'min.insync.replicas', value) }
+        : { restart: { minInsyncReplicas: String(value) } },
   );
   return {
     ...line,

@@ -1,0 +1,41 @@
+/** The rule card of a step about a fault, in which nothing is decided yet. It says what follows from the fault. */
+import { brokerOf } from '#core/view';
+import t from '#texts/rule-card';
+import type { FrameData } from '#worker/protocol/index';
+import type { RuleCard } from './content';
+import { absenceOf } from './controller';
+import { describeFault, faultsOf } from './faults';
+
+function consequence(text: string, verdict: string, who = t().consequence): RuleCard {
+  const lines = [{ text, tone: 'plain' }] as const;
+  return { terms: [], sign: null, lines, setting: '', who, verdict, tone: 'warn' };
+}
+
+export function faultRuleOf({ view, subject, event }: FrameData): RuleCard | null {
+  if (event.type === 'NodeChanged') {
+    const { node, change } = event;
+    const absence = node === 'controller' ? absenceOf(view) : null;
+    if (absence !== null) return consequence(absence.text, t().nothingChanges);
+    const isSilent = change === 'crashed' || change === 'paused';
+    return isSilent && typeof node === 'number' && view.partition.isr.includes(node)
+      ? consequence(t().isSilent(node), t().staysInIsr(node), t().untilTimeout)
+      : null;
+  }
+  for (const fault of subject.highlights.includes('network') ? faultsOf(view) : []) {
+    const { owner, peer, state, oneWay, from } = fault;
+    const isSubject =
+      subject.highlights[0] === 'network'
+        ? subject.brokers.includes(Number(owner))
+        : peer === 'client';
+    if (!isSubject || state === 'slow') continue;
+    const follower = [owner, peer].find(
+      (end, at) => brokerOf(view, Number(end))?.believes?.leader === [peer, owner][at],
+    );
+    const cause = describeFault(fault);
+    if (typeof follower === 'number') return consequence(cause, t().cannotFetch(follower));
+    if (peer === 'client') return consequence(cause, t().noAnswers);
+    if (peer === 'controller' && (!oneWay || from === owner))
+      return consequence(cause, t().noHeartbeats);
+  }
+  return null;
+}
