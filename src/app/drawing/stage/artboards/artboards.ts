@@ -92,13 +92,13 @@ const wide: Artboard = {
   track: { x: 234, width: 420, slots: 7 },
   gutter: { signX: 675, laneX: 696, laneWidth: 20, epochX: 742 },
   densities: [
-    { bar: 25, gap: 12, pad: 12, tag: 30, hasTwoLeaders: true },
-    { bar: 21, gap: 8, pad: 9, tag: 26, hasTwoLeaders: true },
-    { bar: 14, gap: 6, pad: 7, tag: 23 },
+    { bar: 27, gap: 12, pad: 12, tag: 30, hasTwoLeaders: true },
+    { bar: 23, gap: 8, pad: 9, tag: 28, hasTwoLeaders: true },
+    { bar: 19, gap: 6, pad: 7, tag: 23 },
   ],
   busX: 214,
-  railX: 1176,
-  request: { width: 122, height: 50, rest: { x: 1130, y: 524 }, x: 1070 },
+  railX: 1178,
+  request: { width: 122, height: 50, rest: { x: 1130, y: 524 }, x: 1080 },
   cluster: {
     rows: box(12, 92, 1176, 430),
     headWidth: 216,
@@ -144,7 +144,7 @@ const slide: Artboard = {
   ],
   busX: 241,
   railX: 1260,
-  request: { width: 144, height: 56, rest: { x: 1202, y: 386 }, x: 1144 },
+  request: { width: 144, height: 56, rest: { x: 1202, y: 386 }, x: 1150 },
   cluster: {
     rows: box(12, 84, 1256, 302),
     headWidth: 240,

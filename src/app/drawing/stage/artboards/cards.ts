@@ -170,7 +170,7 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
     size: small,
     weight: 500,
   });
-  const hasError = y + lines.length * pitch + errors.length * 1.2 * small <= box.height;
+  const hasError = y + lines.length * pitch + errors.length * 1.2 * small + 4 * k <= box.height;
   // A card of a fixed height has a single line in the middle of its room.
   if (!grows && lines.length === 1 && errors.length === 0) y = (y + box.height - pitch) / 2;
   const more = lines.map((line, at) => {
@@ -184,7 +184,7 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
             room: width + 7 * k,
           }),
         );
-        y += 1.2 * small;
+        y += 1.2 * small + (4 * k) / errors.length;
       }
     return mark;
   });

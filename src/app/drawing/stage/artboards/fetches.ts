@@ -19,8 +19,13 @@ import { laneX } from './wires';
 
 type Way = readonly [home: Point, lane: Point, turn: Point, dock: Point];
 
-function wayOf(follower: PlacedRow, source: PlacedRow, offset: number, grid: Grid): Way {
-  const x = laneX(follower, source, grid);
+function wayOf(
+  follower: PlacedRow,
+  source: PlacedRow,
+  { offset, isOpen }: { offset: number; isOpen: boolean },
+  grid: Grid,
+): Way {
+  const x = laneX(follower, source, grid, isOpen);
   const barY = source.barYs.get(follower.broker);
   // A broker that does not lead has no bars, so a fetch stops at the edge of its row.
   const inset = Math.min(14 * grid.art.k, source.base / 4);
@@ -71,7 +76,12 @@ export function fetchMarks(
       ({ requester, receiver }) => requester === link.broker && receiver === link.peer,
     );
     const known = source.bars.find((bar) => bar.follower === link.broker)?.to;
-    const way = wayOf(follower, source, own[0]?.offset ?? known ?? follower.next, grid);
+    const way = wayOf(
+      follower,
+      source,
+      { offset: own[0]?.offset ?? known ?? follower.next, isOpen: link.state === 'open' },
+      grid,
+    );
     // While the user has scrolled back, the ends of the logs are out of view.
     const hasHome = follower.next < first + slots;
     const reaches = (side: Fetch['at']): boolean =>
@@ -194,7 +204,7 @@ function carrierMarks(
   const edge = Math.min(source.base / 2, source.base >= 88 * k ? Infinity : small);
   const low = Math.min(
     small + 9 * k,
-    stop === 0 ? slot.height - 2 : hasBar ? density.bar - 1 : edge,
+    stop === 0 ? slot.height - 2 : hasBar ? density.bar - (density.bar > small + 6 ? 3 : 1) : edge,
   );
   const look = {
     sign: record === null ? fetch.sign : '',

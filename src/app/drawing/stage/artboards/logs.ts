@@ -317,7 +317,7 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
 export function keyMarks({ art, rows }: Grid): readonly Mark[] {
   const { small } = art;
   const leader = rows.find(({ crown }) => crown === 'leader' || crown === 'absent') ?? rows[0];
-  const epoch = leader?.records.at(-1)?.epoch ?? 0;
+  const epoch = leader?.records.at(leader.records.length / 2)?.epoch ?? 0;
   return (['uncommitted', 'committed'] as const).flatMap((state, at) => {
     const [x, y] = [22, 26 + at * 26];
     return [

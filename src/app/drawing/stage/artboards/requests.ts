@@ -47,7 +47,11 @@ export function routeOf(request: Request, grid: Grid, cards: CardBoxes): Route |
       offset === null
         ? { ...wire[4], x: wire[4].x + 20 * art.k }
         : { x: grid.slotX(offset), y: row.y };
-    return { way: [...wire, inside], requester: 2, receiver: 3, size: small };
+    // A consumer's message rests inside a leader's row, because on the bus it would seem to be the producer's.
+    const isInRow =
+      client === 'consumer' && art.isRoomy === true && wire[4].y > row.box.y + row.base;
+    const port = { ...wire[4], x: wire[4].x + (isInRow ? 28 : 0) };
+    return { way: [...wire, port, inside], requester: 2, receiver: isInRow ? 5 : 3, size: small };
   }
   if (cards.controller === undefined || ![requester, receiver].includes('controller')) return null;
   const size = card === null ? small : { width: art.request.width, height: art.request.height };

@@ -71,7 +71,7 @@ export function ruleMarks(rule: RuleCard, box: Box, art: Artboard): readonly Mar
 
 function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Artboard): Shape[] {
   const pitch = room.width / terms.length;
-  const hasChips = terms.length > 3;
+  const hasChips = terms.length > 3 && pitch < 4.4 * small;
   const labels = terms.map(({ label: words }) =>
     hasChips ? [''] : wrapped(words, { room: pitch - 2, size: small, weight: 500 }),
   );
@@ -117,6 +117,7 @@ function lineShapes({ lines }: RuleCard, room: Box, { k, small, body }: Artboard
   const x = room.x + 6 * k;
   const indent = lines.some(({ broker }) => broker !== undefined) ? 1.8 * size : 0;
   const width = room.width - indent;
+  const isCentred = lines.length === 1 && indent === 0;
   const rows = lines
     .flatMap((line) =>
       wrapped(line.text, { room: width, size, weight: 600 }).map((words, at) => ({
@@ -132,7 +133,11 @@ function lineShapes({ lines }: RuleCard, room: Box, { k, small, body }: Artboard
       ...(broker !== undefined && isFirst
         ? chip(broker, { x: x + 0.62 * size, y }, 0.62 * size)
         : []),
-      text(words, { x: x + indent, y }, size, { fill: inkOf(tone, 'ink'), room: width }),
+      text(words, { x: isCentred ? room.x + room.width / 2 : x + indent, y }, size, {
+        fill: inkOf(tone, 'ink'),
+        room: width,
+        anchor: isCentred ? 'middle' : 'start',
+      }),
     ];
   });
 }

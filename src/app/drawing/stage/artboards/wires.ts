@@ -62,10 +62,15 @@ function signRadius({ art, rows }: Grid): number {
   return Math.min(Math.max(9, 13 * art.k), (rows[0]?.base ?? 0) / 2 + 1);
 }
 
-/** The x of the lane in which a follower's wire passes the other rows. The wire of a nearer row lies further in, and more than three wires share one lane. */
-export function laneX(follower: PlacedRow, source: PlacedRow, { art, left, rows }: Grid): number {
+/** The x of the lane in which a follower's wire passes the other rows. The wire of a nearer row lies further in, and more than three wires share two lanes, of which the outer has the faulty ones. */
+export function laneX(
+  follower: PlacedRow,
+  source: PlacedRow,
+  { art, left, rows }: Grid,
+  isOpen: boolean,
+): number {
   const { laneX: x, laneWidth } = art.gutter;
-  if (rows.length > 4) return left + x + laneWidth / 3;
+  if (rows.length > 4) return left + x + (isOpen ? 0 : 0.6 * laneWidth);
   const distance = Math.abs(rows.indexOf(follower) - rows.indexOf(source));
   return left + x + (laneWidth * (distance - 1)) / Math.max(1.4, rows.length - 2);
 }
@@ -95,7 +100,7 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
   if (peer === 'controller') {
     const y = stubY(row, art);
     const corner = { x: art.railX, y };
-    const sign = { x: art.railX - (art.isRoomy ? BEND + 14 : 0), y };
+    const sign = { x: art.railX - (art.isRoomy ? BEND + 8 : 0), y };
     const isTraced = isBusy(link, content) && link.state === 'open';
     const end = (isTraced ? cards.controller?.y : undefined) ?? y + 2 * BEND * art.k;
     return { wires: [[{ x: right, y }, corner, { ...corner, y: end }]], sign, angle: 180 };

@@ -53,6 +53,17 @@ function isAwaited({ view, cluster }: FrameData, value: RecordValue): boolean {
   });
 }
 
+/** Whether a response to the producer is under way from a broker that has stored a record. */
+function isAnswered({ view }: FrameData, value: RecordValue): boolean {
+  return view.messages.some(
+    ({ summary, from }) =>
+      summary.says === 'appended' &&
+      brokerOf(view, Number(from))?.log.records.some(
+        (each) => each.value === value && each.offset === summary.offset,
+      ) === true,
+  );
+}
+
 function recordOutcome(frame: FrameData, { state, offset, value }: ProducedRecordView): Words {
   // With acks=0, the callback reports success without any response.
   const isSentOnly = offset === -1;
@@ -61,6 +72,8 @@ function recordOutcome(frame: FrameData, { state, offset, value }: ProducedRecor
     return isSentOnly ? { text: t().sent, tone: 'plain' } : { text: t().acknowledged, tone: 'ok' };
   if (state === 'sending' && isAwaited(frame, value))
     return { text: isIntroduced(frame, 'isr') ? t().waitingForIsr : t().waiting, tone: 'warn' };
+  if (state === 'sending' && isAnswered(frame, value))
+    return { text: t().ackOnItsWay, tone: 'plain' };
   const tones = {
     failed: 'bad',
     retrying: 'warn',

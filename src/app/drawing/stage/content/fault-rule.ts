@@ -1,10 +1,9 @@
 /** The rule card of a step about a fault, in which nothing is decided yet. It says what follows from the fault. */
-import { brokerOf } from '#core/view';
 import t from '#texts/rule-card';
 import type { FrameData } from '#worker/protocol/index';
 import type { RuleCard } from './content';
 import { absenceOf } from './controller';
-import { describeFault, faultsOf } from './faults';
+import { describeFault, faultsOf, followerOn } from './faults';
 
 function consequence(text: string, verdict: string, who = t().consequence): RuleCard {
   const lines = [{ text, tone: 'plain' }] as const;
@@ -28,11 +27,9 @@ export function faultRuleOf({ view, subject, event }: FrameData): RuleCard | nul
         ? subject.brokers.includes(Number(owner))
         : peer === 'client';
     if (!isSubject || state === 'slow') continue;
-    const follower = [owner, peer].find(
-      (end, at) => brokerOf(view, Number(end))?.believes?.leader === [peer, owner][at],
-    );
+    const follower = followerOn(view, fault);
     const cause = describeFault(fault);
-    if (typeof follower === 'number') return consequence(cause, t().cannotFetch(follower));
+    if (follower !== undefined) return consequence(cause, t().cannotFetch(follower));
     if (peer === 'client') return consequence(cause, t().noAnswers);
     if (peer === 'controller' && (!oneWay || from === owner))
       return consequence(cause, t().noHeartbeats);

@@ -44,6 +44,14 @@ export function describeFault({ from, to, oneWay, words }: Fault): string {
   return (oneWay ? t().oneWayLink : t().link)(nodeNamed(from), nodeNamed(to), words);
 }
 
+/** The broker whose fetches take a faulty link, if there is one. */
+export function followerOn(view: FrameView, { from, to }: Fault): BrokerId | undefined {
+  return view.brokers.find(({ brokerId, believes }) => {
+    const leader = believes?.leader;
+    return (brokerId === from && leader === to) || (brokerId === to && leader === from);
+  })?.brokerId;
+}
+
 export function isBetween(
   { from, to }: Pick<Fault, 'from' | 'to'>,
   ends: readonly EndPoint[],

@@ -189,8 +189,9 @@ function requestOf(flight: Flight, frame: FrameData, isStop: boolean): Request {
   const stored =
     summary.says === 'appended' ? summary.offset : message.kind === 'Produce' ? logEnd : null;
   const isRejected = tone === 'bad' && flight.state !== 'lost';
-  const isRoutine = !traveller.isStuck && !isRejected && !isAbout(frame, highlight);
-  // A consumer's fetch waits inside the broker.
+  const isRoutine =
+    !traveller.isStuck && !isRejected && !isAbout(frame, highlight) && highlight !== 'metadata';
+  // A consumer's fetch waits inside the broker. A metadata update stays in view, so that a user can hold it.
   const isInside =
     isRoutine &&
     (flight.state === 'waiting' ? isOfClient : isStop && frame.subject.isNamed && !hasCard);

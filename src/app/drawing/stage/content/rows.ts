@@ -85,17 +85,22 @@ function outlineOf(
   if (isPending && isIntroduced(frame, 'isr')) return 'pending';
   const isSubject =
     highlight !== undefined && OF_ROWS.includes(highlight) && subject.brokers.includes(broker);
-  // Of several brokers, only those with news stand out, such as the one that has joined the ISR.
-  const { isr, leader } = view.partition;
-  const hasJoined = subject.events.some(
-    (event) =>
-      event.type === 'PartitionChanged' &&
-      broker !== leader &&
-      isr.includes(broker) &&
-      event.before?.isr.includes(broker) === false,
-  );
   if (!isSubject) return null;
-  if (hasJoined) return 'ok';
+  // Of several brokers, only those that join or leave the ISR stand out, or else those with news.
+  const { verdict, frame: decidedAt } = frame.rule;
+  if (
+    decidedAt !== null &&
+    'brokers' in verdict &&
+    verdict.kind !== 'assigns' &&
+    subject.brokers.length > 1
+  ) {
+    const joins = verdict.kind === 'adds' || verdict.kind === 'proposesAddition';
+    return verdict.brokers.includes(broker) && frame.isAsked !== true
+      ? joins
+        ? 'ok'
+        : 'warn'
+      : null;
+  }
   return subject.brokers.length === 1 || status.tone !== 'plain' ? status.tone : null;
 }
 

@@ -70,7 +70,11 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
     (isNews ? [] : factsOf(frame, pointedAt(keyframe, attention)));
   if (facts.length > 0) return factCard(facts);
   const { kind } = decision.verdict;
-  const isFreeStep = keyframe.isStop && frame.subject.isNamed && frame.staging.use === 'free play';
+  const isFreeStep =
+    keyframe.isStop &&
+    frame.staging.use === 'free play' &&
+    frame.summary?.isStep === true &&
+    frame.summary.frame === frame.index;
   const ofFault = isFreeStep && !isNews && kind === 'highWatermark' ? faultRuleOf(frame) : null;
   if (ofFault !== null && frame.isAsked !== true) return ofFault;
   if (!canState(frame, decision) || (kind === 'lost' && frame.hidesLoss === true)) return null;
@@ -89,11 +93,7 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
       : values.terms,
     setting: hasSetting ? (decision.settings.at(-1) ?? '') : '',
     // That the leader waits or proposes would be an answer too.
-    who: isOpen
-      ? t().whatFollows
-      : isConfirmed(decision, frame)
-        ? t().confirmed
-        : deciderText(decision),
+    who: isOpen ? t().whatFollows : whoDecides(decision, frame),
     verdict: isOpen ? '?' : verdictText(decision.verdict),
     tone: isOpen || isIdle(decision) ? 'plain' : VERDICTS[kind][0],
   };
@@ -113,11 +113,15 @@ function isIdle({ positions, verdict }: Decision): boolean {
   );
 }
 
-/** Whether the controller has made the change that the leader proposed. */
-function isConfirmed({ verdict }: Decision, { view }: FrameData): boolean {
-  if (verdict.kind !== 'proposesAddition' && verdict.kind !== 'proposesRemoval') return false;
+/** A proposal can be a deposed leader's, or one that the controller has accepted since. */
+function whoDecides(decision: Decision, { view: { partition } }: FrameData): string {
+  const { verdict, decider } = decision;
+  if (verdict.kind !== 'proposesAddition' && verdict.kind !== 'proposesRemoval')
+    return deciderText(decision);
+  if (decider !== partition.leader) return t().formerLeaderProposes(Number(decider));
   const joins = verdict.kind === 'proposesAddition';
-  return verdict.brokers.every((broker) => view.partition.isr.includes(broker) === joins);
+  const isMade = verdict.brokers.every((broker) => partition.isr.includes(broker) === joins);
+  return isMade ? t().confirmed : deciderText(decision);
 }
 
 /** Whether the high watermark that a follower had to reach has moved on since. */
@@ -184,10 +188,11 @@ function valuesOf(
   { known, isOpen, hasMinimum }: { known: number; isOpen: boolean; hasMinimum: boolean },
 ): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
   const { positions, checks: all, verdict } = decision;
-  // A follower joins the ISR by its first comparison. The second says the same of the leader epoch's start.
+  // A follower joins the ISR by its first comparison. The second says the same of the leader epoch's start, and of several
+  // followers that lag, the first stands for all.
   // An acknowledgement's second comparison is news only in a step about min.insync.replicas.
   const isByFirst =
-    verdict.kind === 'proposesAddition' || (verdict.kind === 'acknowledges' && !hasMinimum);
+    verdict.kind.startsWith('proposes') || (verdict.kind === 'acknowledges' && !hasMinimum);
   const checks = isByFirst ? all.slice(0, 1) : all;
   const [only, second] = checks;
   if (only !== undefined && second === undefined && 'left' in only)

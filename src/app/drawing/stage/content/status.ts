@@ -10,7 +10,7 @@ import t from '#texts/stage';
 import type { FrameData } from '#worker/protocol/index';
 import { isIntroduced } from './attention';
 import type { Head, Tone, Words } from './content';
-import { faultsOf, isCutOff } from './faults';
+import { faultsOf, followerOn, isCutOff } from './faults';
 import { isUnusable, pendingChanges, type Broker } from './replicas';
 
 const PLAIN: readonly Status['kind'][] = [
@@ -76,7 +76,7 @@ export function headOf(frame: FrameData, broker: Broker): Omit<Head, 'descriptio
 const STATES = { running: 'running', paused: 'paused', crashed: 'down', stopped: 'down' } as const;
 
 /** What is happening to a broker that has no graver status. */
-function changeOf({ view, cluster }: FrameData, { brokerId, believes }: Broker): Words | null {
+function changeOf({ view, cluster }: FrameData, { brokerId }: Broker): Words | null {
   if (isCutOff(view, brokerId)) return { text: t().cutOff, tone: 'bad' };
   if (cluster !== undefined) return null;
   const { adding = [], removing = [] } = view.partition;
@@ -85,12 +85,14 @@ function changeOf({ view, cluster }: FrameData, { brokerId, believes }: Broker):
   if (change === 'removing') return { text: t().leaving, tone: 'warn' };
   if (adding.includes(brokerId)) return { text: t().newReplica, tone: 'warn' };
   if (removing.includes(brokerId)) return { text: t().toBeRemoved, tone: 'warn' };
-  const [{ state, peer } = {}] = sort(
-    faultsOf(view).filter(({ owner }) => owner === brokerId),
-    (fault) => fault.state !== 'cut',
-    (fault) => fault.peer !== believes?.leader,
+  const [fault] = sort(
+    faultsOf(view).filter((each) => (followerOn(view, each) ?? each.owner) === brokerId),
+    (each) => each.state !== 'cut',
+    (each) => followerOn(view, each) === undefined,
   );
-  if (peer === undefined) return null;
+  if (fault === undefined) return null;
+  const { state, from, to } = fault;
+  const peer = from === brokerId ? to : from;
   if (state !== 'cut')
     return { text: state === 'held' ? t().heldLink : t().slowLink, tone: 'warn' };
   if (typeof peer === 'number') return { text: t().noLinkTo(peer), tone: 'bad' };
