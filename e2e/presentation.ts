@@ -3,8 +3,7 @@ import { expect, SimulatorPage } from './simulator-page';
 
 /** The caption of the audience view. */
 export const audienceCaption = (page: Page) => page.getByTestId('room-sentence');
-export const currentStep = (page: Page) =>
-  page.locator('[aria-label="Steps"] [aria-current="step"], [data-testid="step-name"]');
+export const currentStep = (page: Page) => page.getByTestId('step-name');
 
 /** Opens a URL and starts presenting. */
 export async function present(simulator: SimulatorPage, hash: string): Promise<void> {

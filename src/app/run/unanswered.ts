@@ -20,10 +20,8 @@ export function beforeAnswers(
 ): Moment {
   const moment = withoutAskedLosses(given, questions);
   if (question === null) return moment;
-  const frame = withoutErrors(
-    moment.frame,
-    question.choices.map(({ answer }) => answer),
-  );
+  const answers = question.choices.map(({ answer }) => answer);
+  const frame = { ...withoutErrors(moment.frame, answers), asked: question.about.of };
   delete frame.passage;
   return {
     ...moment,
@@ -116,7 +114,6 @@ function withoutErrors(frame: FrameData, choices: readonly unknown[]) {
   const produceRequests = { ...frame.produceRequests, promises };
   return {
     ...frame,
-    isAsked: true as const,
     transition,
     produceRequests,
     subject: { ...frame.subject, events },

@@ -408,8 +408,8 @@ export interface FrameData {
   readonly summary: Summary | null;
   /** Set if a lesson asks at this frame what the ISR will be, so that the picture must not give the answer away. */
   readonly isIsrAsked?: true;
-  /** Set by the page while a question is on the screen, so that no card answers it. */
-  readonly isAsked?: true;
+  /** What a question on the screen is about. The page sets it, so that no card answers the question. */
+  readonly asked?: QuestionInfo['about']['of'];
   /** Set by the page while a loss would answer a question. */
   readonly hidesLoss?: true;
   /** Set if the model's clock moves only on command and never moves in this run, so that the page hides the clock. */

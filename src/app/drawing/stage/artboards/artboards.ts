@@ -18,8 +18,8 @@ export interface Density {
   readonly pad: number;
   /** The height of the ISR's tag and the high watermark's flag. */
   readonly tag: number;
-  /** Whether those stand above the first row, wherever their own row is. */
-  readonly tagsOnTop?: true;
+  /** Whether only the leader's row has those, to save the gaps above other rows. */
+  readonly hasOneTag?: true;
   /** Whether a deposed leader has bars too. */
   readonly hasTwoLeaders?: true;
 }
@@ -140,7 +140,7 @@ const slide: Artboard = {
   densities: [
     { bar: 25, gap: 9, pad: 10, tag: 30, hasTwoLeaders: true },
     { bar: 13, gap: 7, pad: 8, tag: 28 },
-    { bar: 9, gap: 5, pad: 6, tag: 28, tagsOnTop: true },
+    { bar: 9, gap: 5, pad: 6, tag: 28, hasOneTag: true },
   ],
   busX: 241,
   railX: 1260,
@@ -201,8 +201,8 @@ const square: Artboard = {
   ruler: 29,
   densities: [
     { bar: 11, gap: 5, pad: 5, tag: 18, hasTwoLeaders: true },
-    { bar: 7, gap: 4, pad: 4, tag: 18, tagsOnTop: true },
-    { bar: 5, gap: 3, pad: 3, tag: 18, tagsOnTop: true },
+    { bar: 7, gap: 4, pad: 4, tag: 18, hasOneTag: true },
+    { bar: 5, gap: 3, pad: 3, tag: 18, hasOneTag: true },
   ],
   request: { ...tall.request, height: 20, rest: { x: 294, y: 286 } },
   cluster: { rows: box(4, 94, 388, 180), headWidth: 116 },
@@ -234,8 +234,8 @@ const low: Artboard = {
   gutter: tall.gutter,
   densities: [
     { bar: 10, gap: 5, pad: 5, tag: 18 },
-    { bar: 6, gap: 3, pad: 4, tag: 18, tagsOnTop: true },
-    { bar: 4, gap: 2, pad: 3, tag: 18, tagsOnTop: true },
+    { bar: 6, gap: 3, pad: 4, tag: 18, hasOneTag: true },
+    { bar: 4, gap: 2, pad: 3, tag: 18, hasOneTag: true },
   ],
   busX: 143,
   railX: 600,

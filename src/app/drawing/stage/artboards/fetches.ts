@@ -6,7 +6,7 @@
  *               ======(fetch)──╮
  *     follower  [a][b][ ]──────╯
  */
-import { bottomOf, type Point, type Size } from '../../../ui/layout/geometry';
+import { bottomOf, square, type Point, type Size } from '../../../ui/layout/geometry';
 import type { Content, Fetch, Link } from '../content/content';
 import { emptySlot, RECORDS } from '../marks/logs';
 import { LAYERS, type Mark, type Placing } from '../marks/mark';
@@ -88,7 +88,7 @@ export function fetchMarks(
       hasHome &&
       own.some(
         ({ at, isTraced, isStuck, record }) =>
-          at === side ||
+          (at === side && !(isStuck && record !== null && side === 'requester')) ||
           (side === 'requester'
             ? isTraced && at === 'receiver' && !isStuck
             : record !== null && !isStuck),
@@ -120,8 +120,12 @@ export function fetchMarks(
           busy: colour,
         }),
       ),
-      ...(source.barYs.has(link.broker) ? [] : [port(grid.art, at('fetch port', way[3]), null)]),
-      ...(hasHome && follower.state !== 'down'
+      ...(source.barYs.has(link.broker) && source.bars.length > 0
+        ? []
+        : [port(grid.art, at('fetch port', points[3]), null)]),
+      ...(hasHome &&
+      follower.state !== 'down' &&
+      follower.records.every(({ selection }) => selection !== null)
         ? [
             emptySlot(grid.art, at(`slot ${follower.next}`, way[0]), {
               ...grid.record,
@@ -198,13 +202,14 @@ function carrierMarks(
   const { art, density, record: slot } = grid;
   const { k, small } = art;
   const { key, record, isDelivered } = fetch;
-  const stop = fetch.at === 'receiver' ? 3 : 0;
+  // Records that a follower has not taken wait outside its log, where they cannot be mistaken for stored ones.
+  const stop = fetch.at === 'receiver' ? 3 : fetch.isStuck && record !== null ? 1 : 0;
   const hasBar = source.barYs.has(Number(fetch.requester));
   const isAtEdge = stop === 3 && !hasBar;
   const edge = Math.min(source.base / 2, source.base >= 88 * k ? Infinity : small);
   const low = Math.min(
     small + 9 * k,
-    stop === 0 ? slot.height - 2 : hasBar ? density.bar - (density.bar > small + 6 ? 3 : 1) : edge,
+    stop < 3 ? slot.height - 2 : hasBar ? density.bar - (density.bar > small + 6 ? 3 : 1) : edge,
   );
   const look = {
     sign: record === null ? fetch.sign : '',
@@ -216,7 +221,12 @@ function carrierMarks(
     width: low >= small + 2 ? Math.min(widest, fetchWidth(look, art)) : isAtEdge ? low : 1.8 * low,
     height: low,
   };
-  const size = record !== null && stop === 0 ? slot : pill;
+  const size =
+    record === null || stop === 3
+      ? pill
+      : stop === 0
+        ? slot
+        : square(Math.min(slot.height, 32 * k));
   // A fetch that is wider than its slot begins where the slot does. At the edge of a row, it ends at its wire.
   const x =
     way[stop].x + (isAtEdge ? low - size.width : Math.max(0, size.width - grid.pitch + 4 * k)) / 2;

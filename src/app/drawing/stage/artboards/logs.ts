@@ -187,7 +187,7 @@ export function tagMarks(
     ({ members }) => rows.find(({ broker }) => broker === members[0]) ?? [],
   );
   const tagged =
-    heads.length === 0 ? rows.slice(0, 1) : heads.slice(0, density.tagsOnTop ? 1 : Infinity);
+    heads.length === 0 || density.hasOneTag ? rows.filter(({ isMain }) => isMain) : heads;
   const tags =
     isr === null || height === 0
       ? []
@@ -246,7 +246,7 @@ function watermarkMarks(
     return side === 0 && own.offset < row.next
       ? [tick(art, { key: `tick ${broker}`, x, y: row.y }, grid.record.height + 6 * art.k)]
       : [];
-  const top = density.tagsOnTop || density.tag === 0 ? row.box.y : row.tagY;
+  const top = density.tag === 0 ? row.box.y : row.tagY;
   const line = watermark(
     art,
     { key: `watermark ${broker}`, x, y: row.y },
@@ -316,7 +316,7 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
 /** The key names the two kinds of record, which are the only marks that cannot carry a label. */
 export function keyMarks({ art, rows }: Grid): readonly Mark[] {
   const { small } = art;
-  const leader = rows.find(({ crown }) => crown === 'leader' || crown === 'absent') ?? rows[0];
+  const leader = rows.find(({ isMain }) => isMain);
   const epoch = leader?.records.at(leader.records.length / 2)?.epoch ?? 0;
   return (['uncommitted', 'committed'] as const).flatMap((state, at) => {
     const [x, y] = [22, 26 + at * 26];

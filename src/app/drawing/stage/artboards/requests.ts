@@ -51,7 +51,12 @@ export function routeOf(request: Request, grid: Grid, cards: CardBoxes): Route |
     const isInRow =
       client === 'consumer' && art.isRoomy === true && wire[4].y > row.box.y + row.base;
     const port = { ...wire[4], x: wire[4].x + (isInRow ? 28 : 0) };
-    return { way: [...wire, port, inside], requester: 2, receiver: isInRow ? 5 : 3, size: small };
+    return {
+      way: [...wire, port, inside],
+      requester: client === 'producer' && request.isResponse ? 3 : 2,
+      receiver: isInRow ? 5 : 3,
+      size: small,
+    };
   }
   if (cards.controller === undefined || ![requester, receiver].includes('controller')) return null;
   const size = card === null ? small : { width: art.request.width, height: art.request.height };

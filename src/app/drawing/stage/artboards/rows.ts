@@ -15,6 +15,8 @@ export interface PlacedRow extends Row {
   readonly barYs: ReadonlyMap<number, number>;
   /** The y of the row's tag or flag. */
   readonly tagY: number;
+  /** The leader's row, or else the first in the ISR. */
+  readonly isMain: boolean;
 }
 
 /** The rows and the columns of one keyframe. */
@@ -68,10 +70,15 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
   const deposed = density.hasTwoLeaders ? rows.find(({ crown }) => crown === 'deposed') : undefined;
   const hasBars = (row: Row): boolean =>
     bar > 0 && (row === deposed || (row.crown !== null && row.crown !== 'deposed'));
+  const main =
+    rows.find(({ crown }) => crown === 'leader' || crown === 'absent') ??
+    rows.find(({ inIsr }) => inIsr) ??
+    rows[0];
   const gaps = rows.map((row, at) => {
     const above = rows[at - 1];
     if (above === undefined) return 0;
-    const hasTag = tag > 0 && !density.tagsOnTop && (hasBars(row) || (row.inIsr && !above.inIsr));
+    const hasTag =
+      tag > 0 && (density.hasOneTag ? row === main : hasBars(row) || (row.inIsr && !above.inIsr));
     if (hasTag) return tag + 5 * k + (above.inIsr && !row.inIsr ? pad : 0);
     return row.inIsr === above.inIsr ? density.gap : 2 * pad + 4 * k;
   });
@@ -99,7 +106,7 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
     const barYs = new Map(
       others.map(({ broker }, place) => [broker, firstBar + (place + 0.5) * bar]),
     );
-    return { ...row, box, y, base, barYs, tagY: (density.tagsOnTop ? start : box.y) - tag / 2 - k };
+    return { ...row, box, y, base, barYs, isMain: row === main, tagY: box.y - tag / 2 - k };
   });
   const x = room.x + art.track.x + taken;
   const { first, slots } = window;

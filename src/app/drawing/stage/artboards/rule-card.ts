@@ -3,7 +3,7 @@
  *
  *        10.2 s   >   10 s            The leader proposes
  *     broker 3's lag  lag limit   →   Remove broker 3 from the ISR
- *         replica.lag.time.max.ms
+ *                                     replica.lag.time.max.ms
  */
 import { series } from '#i18n/words';
 import type { Box } from '../../../ui/layout/geometry';
@@ -49,22 +49,13 @@ export function ruleMarks(rule: RuleCard, box: Box, art: Artboard): readonly Mar
     testId: 'rule',
     order: ORDER.controller,
   });
-  const height = box.height - (setting === '' ? 0 : art.small + 7 * k);
   return [
     card(art, { ...at('card'), target }, { box: own, tone }),
-    label(art, at('values'), [
-      ...(terms.length > 0 ? termShapes : lineShapes)(rule, { ...left, height }, art),
-      text(
-        setting,
-        { x: left.x + left.width / 2, y: box.height - art.small / 2 - 10 * k },
-        art.small,
-        { ...QUIET, anchor: 'middle', room: left.width + 16 * k },
-      ),
-    ]),
+    label(art, at('values'), (terms.length > 0 ? termShapes : lineShapes)(rule, left, art)),
     label(
       art,
       at('verdict'),
-      verdict === null ? [] : verdictShapes({ who, verdict, tone }, own, art),
+      verdict === null ? [] : verdictShapes({ ...rule, verdict }, own, art),
     ),
   ];
 }
@@ -77,7 +68,7 @@ function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Ar
   );
   const labelsHeight =
     Math.max(...labels.map(({ length }) => length)) * 1.15 * small + (hasChips ? 6 * k : 0);
-  const large = Math.min(36 * k, 0.38 * room.height + 2, room.height - labelsHeight - 12 * k);
+  const large = Math.min(36 * k, room.height - labelsHeight - 12 * k);
   const y = (room.height - labelsHeight) / 2 - k;
   const valueRoom = pitch - (sign === null ? 2 : 38 * k);
   const size = Math.max(
@@ -111,7 +102,11 @@ function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Ar
 /** As many lines as fit, or one in several. */
 function lineShapes({ lines }: RuleCard, room: Box, { k, small, body }: Artboard): Shape[] {
   const size =
-    lines.length === 1 ? body + k : lines.length > 3 || room.width < 20 * body ? small : body;
+    lines.length === 1
+      ? body + k
+      : lines.length > 3 || lines.some((line) => widthOf(line.text, body) > room.width - 2 * body)
+        ? small
+        : body;
   const pitch = 1.36 * size;
   const most = Math.floor((room.height - 6 * k) / pitch);
   const x = room.x + 6 * k;
@@ -143,7 +138,7 @@ function lineShapes({ lines }: RuleCard, room: Box, { k, small, body }: Artboard
 }
 
 function verdictShapes(
-  { who, verdict, tone }: { who: string; verdict: string; tone: RuleCard['tone'] },
+  { who, verdict, setting, tone }: RuleCard & { verdict: string },
   box: Box,
   { k, small, title }: Artboard,
 ): Shape[] {
@@ -162,6 +157,7 @@ function verdictShapes(
       mono,
       fill: inkOf(tone, 'ink'),
     },
+    ...(setting === '' ? [] : [{ ...QUIET, words: setting, size: small }]),
   ];
   const lines = looks.flatMap(({ words, ...look }) =>
     wrapped(words, { ...look, room }).map((line) => ({ line, look })),

@@ -23,7 +23,8 @@ export function clientWire(
   { art, left, rows }: Grid,
   cards: CardBoxes,
 ): readonly [Point, Point, Point, Point, Point] {
-  const { busX, k } = art;
+  const { k } = art;
+  const busX = art.busX + (art.isRoomy ? (role === 'producer' ? 1 : -8) : 0);
   const box = cards[role] ?? art.cards?.[role] ?? { ...ORIGIN, ...square(0) };
   const y =
     role === 'producer'
@@ -126,8 +127,16 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
   // Two brokers that do not fetch from each other have a wire only while their link has a fault.
   const side = Math.sign(other.y - row.y);
   const x = left + art.gutter.laneX + art.gutter.laneWidth;
-  const sign = { x, y: side > 0 ? bottomOf(row.box) : row.box.y };
-  return { wires: [[row.y, other.y].map((y) => ({ x, y }))], sign, angle: side > 0 ? 270 : 90 };
+  const lane = [row.y, other.y].map((y) => ({ x, y }));
+  // The sign has the place of that of the broker's fetches, unless the broker fetches.
+  if (content.links.some((each) => each.isFetched && each.broker === broker))
+    return {
+      wires: [lane],
+      sign: { x, y: side > 0 ? bottomOf(row.box) : row.box.y },
+      angle: side > 0 ? 270 : 90,
+    };
+  const sign = { x: left + art.gutter.signX, y: row.y };
+  return { wires: [[sign, ...lane]], sign, angle: 180 };
 }
 
 export function linkSign(
@@ -208,9 +217,9 @@ export function wireMarks(
           { points, state, isIdle, busy },
         ),
       );
-      const ends = peer === 'controller' ? [] : points.slice(peer === 'client' ? -1 : 0);
-      for (const [place, end] of ends.entries())
-        marks.push(port(art, { key: `${key} port ${at} ${place}`, ...end }, null));
+      const end = points.at(-1);
+      if (peer !== 'controller' && end)
+        marks.push(port(art, { key: `${key} port ${at}`, ...end }, null));
     }
     if (silence !== null)
       marks.push(

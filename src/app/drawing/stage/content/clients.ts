@@ -244,11 +244,11 @@ function responseLines({ event }: FrameData): Line[] {
 }
 
 /** What a read would return now. */
-function readableLine({ view, readableEnd, isAsked }: FrameData): Line {
+function readableLine({ view, readableEnd, asked }: FrameData): Line {
   const reader = view.partition.leader === null ? undefined : brokerOf(view, view.reader);
   const count = reader?.state === 'running' ? readableEnd - (reader.logStartOffset ?? 0) : 0;
   return {
-    chip: isAsked === true ? '?' : `${Math.max(0, count)}`,
+    chip: asked !== undefined ? '?' : `${Math.max(0, count)}`,
     text: t().readable,
     tone: 'plain',
   };

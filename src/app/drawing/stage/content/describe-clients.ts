@@ -46,13 +46,13 @@ function describeConsumer({ name, position, exception, records, readReplica }: C
   ];
 }
 
-export function describeConsumers({ view, readableEnd, isAsked }: FrameData): string {
+export function describeConsumers({ view, readableEnd, asked }: FrameData): string {
   const { consumers = [] } = view.clients ?? {};
   if (consumers.length > 0) return paragraph(consumers.flatMap(describeConsumer));
   const reader = view.partition.leader === null ? undefined : brokerOf(view, view.reader);
   const [start, end] = [reader?.logStartOffset ?? 0, reader?.state === 'running' ? readableEnd : 0];
   const some = end === start + 1 ? cards().atOffset(start) : cards().offsets(start, end - 1);
-  return cards().consumerSummary(isAsked === true ? '?' : end > start ? some : cards().nothing);
+  return cards().consumerSummary(asked !== undefined ? '?' : end > start ? some : cards().nothing);
 }
 
 /** Sentences about the simulated clients; none if the run has none. */

@@ -85,21 +85,14 @@ function outlineOf(
   if (isPending && isIntroduced(frame, 'isr')) return 'pending';
   const isSubject =
     highlight !== undefined && OF_ROWS.includes(highlight) && subject.brokers.includes(broker);
+  const { verdict, decider, frame: decidedAt } = frame.rule;
+  const isNews = highlight !== undefined && decidedAt !== null && frame.asked === undefined;
+  if (isNews && verdict.kind === 'rejects' && decider === broker) return 'bad';
   if (!isSubject) return null;
   // Of several brokers, only those that join or leave the ISR stand out, or else those with news.
-  const { verdict, frame: decidedAt } = frame.rule;
-  if (
-    decidedAt !== null &&
-    'brokers' in verdict &&
-    verdict.kind !== 'assigns' &&
-    subject.brokers.length > 1
-  ) {
+  if (isNews && 'brokers' in verdict && verdict.kind !== 'assigns' && subject.brokers.length > 1) {
     const joins = verdict.kind === 'adds' || verdict.kind === 'proposesAddition';
-    return verdict.brokers.includes(broker) && frame.isAsked !== true
-      ? joins
-        ? 'ok'
-        : 'warn'
-      : null;
+    return verdict.brokers.includes(broker) ? (joins ? 'ok' : 'warn') : null;
   }
   return subject.brokers.length === 1 || status.tone !== 'plain' ? status.tone : null;
 }

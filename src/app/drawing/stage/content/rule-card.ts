@@ -76,12 +76,13 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
     frame.summary?.isStep === true &&
     frame.summary.frame === frame.index;
   const ofFault = isFreeStep && !isNews && kind === 'highWatermark' ? faultRuleOf(frame) : null;
-  if (ofFault !== null && frame.isAsked !== true) return ofFault;
+  if (ofFault !== null && frame.asked === undefined) return ofFault;
   if (!canState(frame, decision) || (kind === 'lost' && frame.hidesLoss === true)) return null;
+  if (frame.asked !== undefined && !questionsHelpedBy(decision).includes(frame.asked)) return null;
   const known =
     frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);
   const isOpen =
-    frame.isAsked === true || checked?.state === 'checking' || known < decision.checks.length;
+    frame.asked !== undefined || checked?.state === 'checking' || known < decision.checks.length;
   const values = valuesOf(decision, { known, isOpen, hasMinimum: isAbout(frame, 'minIsr') });
   // Under several comparisons, a setting would seem to belong to the last.
   const hasSetting =
@@ -137,6 +138,20 @@ function isOvertaken(
   );
 }
 
+/** The questions that a decision's values help to answer. Beside any other question, its card would lead astray. */
+function questionsHelpedBy({
+  verdict: { kind },
+  positions,
+  settings,
+  decider,
+}: Decision): readonly FrameData['asked'][] {
+  if (positions.length > 0) return ['highWatermark', 'readValues', 'request'];
+  if (kind === 'keepsLeader') return ['leader', 'leaderEpoch'];
+  if (kind === 'stays' || (decider === 'cluster' && settings.length > 0))
+    return ['highWatermark', 'readValues', 'request', 'isr'];
+  return kind.startsWith('proposes') ? ['isr'] : [];
+}
+
 function canState(frame: FrameData, { verdict, checks }: Decision): boolean {
   const needs = [VERDICTS[verdict.kind][1], ...checks.map(needOf)];
   const comparesEpochs = checks.some(
@@ -156,7 +171,7 @@ function needOf(check: Check): Highlight | undefined {
 function isBeingChecked({ check, state, progress, message }: Flight, frame: FrameData): boolean {
   if (check === null || !(state.startsWith('check') || (state === 'moving' && progress < 1)))
     return false;
-  if (check.error !== null) return frame.isAsked !== true;
+  if (check.error !== null) return frame.asked === undefined;
   return (
     state.startsWith('check') &&
     frame.staging.coloursEpochs &&

@@ -91,6 +91,8 @@
     stroke: var(--on-accent);
   }
   .call {
+    padding: 0 0.25em;
+    background: var(--card);
     font-family: var(--mono);
     letter-spacing: -0.06em;
   }

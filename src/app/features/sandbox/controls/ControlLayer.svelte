@@ -236,6 +236,12 @@
   .calls {
     flex-flow: row wrap;
   }
+  .calls .line {
+    flex: 1 1 auto;
+  }
+  .calls .setting {
+    background: var(--card);
+  }
   .setting {
     gap: 0;
     border-radius: var(--radius-m);
