@@ -1,4 +1,5 @@
 <script lang="ts">
+  import BreakableName from '../BreakableName.svelte';
   import { markedText } from './term-lookup.svelte';
 
   interface Props {
@@ -16,7 +17,7 @@
 
 {#each parts as part, at (at)}
   {#if typeof part === 'string'}
-    {part}
+    <BreakableName text={part} />
   {:else}
     <a
       href={`#/glossary/${part.id}`}
@@ -27,7 +28,7 @@
         onterm(part.id, event.currentTarget);
       }}
     >
-      {part.text}
+      <BreakableName text={part.text} />
     </a>
   {/if}
 {/each}

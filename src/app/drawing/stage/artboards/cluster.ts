@@ -229,7 +229,7 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
   const own = { ...box, x: 0, y: 0 };
   const inset = Math.min(12 * k, box.width * 0.08);
   const hasLine = box.height >= 3.4 * small;
-  const hasWords = hasLine && box.width >= 8.6 * small;
+  const hasWords = hasLine && box.width >= (rank === null && disk === null ? 8.6 : 10.4) * small;
   const lineY = hasLine ? box.y + box.height * 0.25 : middleOf(box);
   const crownSize = Math.min(1.7 * small, box.height, box.width);
   const hasCrown = leader === broker || role === 'deposed';

@@ -120,7 +120,7 @@ export function fetchMarks(
           busy: colour,
         }),
       ),
-      ...(source.barYs.has(link.broker) && source.bars.length > 0
+      ...((source.barYs.has(link.broker) && source.bars.length > 0) || reaches('receiver')
         ? []
         : [port(grid.art, at('fetch port', points[3]), null)]),
       ...(hasHome &&

@@ -53,7 +53,10 @@ export function flawsOf({ marks, view }: Picture): readonly string[] {
       (other) =>
         other.mark.x === mark.x && other.mark.y === mark.y && other.mark.key.includes('copy'),
     );
+    const [owner] = mark.key.split(' ');
+    const card = drawn.find((other) => other.mark.key === `${owner} card`);
     return [
+      ...(card === undefined || contains(card.box, box) ? [] : [`${name} is outside its card`]),
       ...(box.width > (text.room ?? Infinity) + 0.5 ? [`${name} is too wide`] : []),
       ...(contains(view, box) ? [] : [`${name} is outside the picture`]),
       ...(isReplaced ? [] : over.slice(0, 1).map((other) => `${name} is under ${other.mark.key}`)),
