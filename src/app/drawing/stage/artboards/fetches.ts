@@ -228,8 +228,8 @@ function carrierMarks(
         ? slot
         : square(Math.min(slot.height, 32 * k));
   // A fetch that is wider than its slot begins where the slot does. At the edge of a row, it ends at its wire.
-  const x =
-    way[stop].x + (isAtEdge ? low - size.width : Math.max(0, size.width - grid.pitch + 4 * k)) / 2;
+  const from = stop === 1 ? grid.left + art.gutter.laneX : way[stop].x;
+  const x = from + (isAtEdge ? low - size.width : Math.max(0, size.width - grid.pitch + 4 * k)) / 2;
   const placing = { ...way[stop], x, way, stop, opacity: isCovered ? 0 : 1 };
   const target = isDelivered
     ? undefined

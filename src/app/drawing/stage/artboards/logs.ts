@@ -124,6 +124,9 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
   const radius = Math.min(10 * k + 1, density.bar / 2 - 0.5);
   const ys = row.bars.flatMap(({ follower }) => row.barYs.get(follower) ?? []);
   if (ys.length === 0) return [];
+  // The words on an empty bar keep clear of the high watermark.
+  const isLineLate = grid.edgeX(row.watermark?.offset ?? 0) > (start + end) / 2;
+  const wordsEnd = isLineLate ? start + widthOf(t().noFetch, small, 500) + 22 * k : end;
   const caption = {
     key: `fetched by ${row.broker}`,
     x: start - 8 * k - (isLabelled ? 2 * radius + 8 * k : 0),
@@ -165,7 +168,7 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
         ...(isLabelled
           ? [label(art, at('follower', start - 8 * k - radius), chip(follower, ORIGIN, radius))]
           : []),
-        ...(isUnfetched ? [backedWords(grid, at('unfetched', end), t().noFetch, 'card')] : []),
+        ...(isUnfetched ? [backedWords(grid, at('unfetched', wordsEnd), t().noFetch, 'card')] : []),
       ];
     }),
   ];

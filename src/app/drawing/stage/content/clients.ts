@@ -188,8 +188,10 @@ export function producerCard(frame: FrameData): ListCard {
       chip: rangeText(newest.tone === 'ok' ? values : run.flatMap((each) => each.values)),
     })),
   );
-  const [latest, ...older] = lines.toReversed();
-  const open = older.filter(({ tone }) => tone === 'warn' || tone === 'bad');
+  const newestFirst = lines.toReversed();
+  const latest = newestFirst.slice(0, 1).filter(({ tone }) => tone !== 'plain');
+  const open = newestFirst.filter(({ tone }) => tone === 'warn' || tone === 'bad');
+  const acknowledged = newestFirst.filter(({ tone }) => tone === 'ok').slice(0, 1);
   const [producer] = producers;
   const acks = producer?.settings['acks'] ?? produceRequests.promises.at(-1)?.acks;
   const facts = [
@@ -203,7 +205,7 @@ export function producerCard(frame: FrameData): ListCard {
   return {
     title: t().producer,
     subtitle: facts.join(' · '),
-    lines: [...new Set([...lostLines(frame), ...(latest ? [latest] : []), ...open, ...older])],
+    lines: [...new Set([...lostLines(frame), ...latest, ...open, ...acknowledged, ...newestFirst])],
     wiredTo: brokersAmong(used.length > 0 ? used : [view.partition.leader]),
     isDown: false,
     selection: { kind: 'client', role: 'producer' },

@@ -4,6 +4,7 @@ import type { FrameData } from '#worker/protocol/index';
 import type { RuleCard } from './content';
 import { absenceOf } from './controller';
 import { describeFault, faultsOf, followerOn } from './faults';
+import { pendingChanges } from './replicas';
 
 function consequence(text: string, verdict: string, who = t().consequence): RuleCard {
   const lines = [{ text, tone: 'plain' }] as const;
@@ -11,10 +12,12 @@ function consequence(text: string, verdict: string, who = t().consequence): Rule
 }
 
 export function faultRuleOf({ view, subject, event }: FrameData): RuleCard | null {
+  const absence = absenceOf(view);
+  const isOfController = event.type === 'NodeChanged' && event.node === 'controller';
+  if (absence !== null && (isOfController || pendingChanges(view).length > 0))
+    return consequence(absence.text, t().nothingChanges);
   if (event.type === 'NodeChanged') {
     const { node, change } = event;
-    const absence = node === 'controller' ? absenceOf(view) : null;
-    if (absence !== null) return consequence(absence.text, t().nothingChanges);
     const isSilent = change === 'crashed' || change === 'paused';
     return isSilent && typeof node === 'number' && view.partition.isr.includes(node)
       ? consequence(t().isSilent(node), t().staysInIsr(node), t().untilTimeout)

@@ -95,7 +95,7 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
     setting: hasSetting ? (decision.settings.at(-1) ?? '') : '',
     // That the leader waits or proposes would be an answer too.
     who: isOpen ? t().whatFollows : whoDecides(decision, frame),
-    verdict: isOpen ? '?' : verdictText(decision.verdict),
+    verdict: isOpen ? '?' : verdictOf(decision, frame),
     tone: isOpen || isIdle(decision) ? 'plain' : VERDICTS[kind][0],
   };
 }
@@ -112,6 +112,26 @@ function isIdle({ positions, verdict }: Decision): boolean {
     positions.length > 0 &&
     positions.every(({ value }) => (value ?? 0) <= verdict.offset)
   );
+}
+
+/** An acknowledgement names the last record of its batch, if that value is short. */
+function verdictOf(
+  { verdict, decider, checks: [check] }: Decision,
+  { view, cluster }: FrameData,
+): string {
+  if (
+    verdict.kind !== 'acknowledges' ||
+    cluster !== undefined ||
+    check === undefined ||
+    !('right' in check) ||
+    check.right.name !== 'end of the batch'
+  )
+    return verdictText(verdict);
+  const { records = [] } = brokerOf(view, Number(decider))?.log ?? {};
+  const { value } = records.find(({ offset }) => offset + 1 === check.right.value) ?? {};
+  return typeof value === 'string' && value.length <= 6
+    ? t().acknowledgesValue(value)
+    : verdictText(verdict);
 }
 
 /** A proposal can be a deposed leader's, or one that the controller has accepted since. */
