@@ -99,7 +99,8 @@ test('the first screen shows the lost order without a script', async ({ page }) 
   await page.route('**/*.js', (route) => route.abort());
   await page.goto(ESSAY);
   const picture = page.locator('#lost-order');
-  await expect(picture.locator('svg')).toHaveText([/a\s*b\s*c\s*d/, /a\s*b\s*c.*✗d/s]);
+  await expect(picture.locator('svg')).toHaveText([/^abcd/, /^abc[^d]/]);
+  await expect(picture.getByText('d', { exact: true })).toHaveCount(2);
   await expect(picture).toContainText('Order “d” is gone');
   for (const [width, height] of [
     [1280, 720],

@@ -27,7 +27,8 @@ test('a link is cut by a click on the middle of its button, and restored by one 
   await simulator.open('#/sandbox');
   await button(page, 'Disconnect broker 3 from broker 1').click();
   const sign = await boxOf(button(page, 'Reconnect broker 3 to broker 1'));
-  await page.mouse.click(sign.x - 2 * sign.width, sign.y + sign.height / 2);
+  // The wire runs up in the second lane to the right of its sign.
+  await page.mouse.click(sign.x + 1.67 * sign.width, sign.y - sign.height);
   await expect(button(page, 'Disconnect broker 3 from broker 1')).toBeVisible();
 });
 

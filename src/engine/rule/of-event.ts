@@ -152,13 +152,13 @@ function rejection(
 function reasonFor(error: string, { compared }: Why, broker?: BrokerView): Comparison | undefined {
   // An election's own comparison only says whether the election is needed.
   if (error === 'ELECTION_NOT_NEEDED') return compared[0];
-  if (NO_CANDIDATE.includes(error)) return condition('has a candidate', false);
+  if (error === 'PREFERRED_LEADER_NOT_AVAILABLE')
+    return condition('has its preferred leader', false);
+  if (error === 'ELIGIBLE_LEADERS_NOT_AVAILABLE') return condition('has a candidate', false);
   if (error === 'NOT_LEADER_OR_FOLLOWER' && broker && broker.internals?.role !== 'leader')
     return condition(obstacleOf(broker), false);
   return compared.find(({ holds }) => !holds);
 }
-
-const NO_CANDIDATE = ['PREFERRED_LEADER_NOT_AVAILABLE', 'ELIGIBLE_LEADERS_NOT_AVAILABLE'];
 
 /** The condition behind a change for which the controller compares no numbers. The causes that are not listed are an operator's. */
 const CAUSES: Partial<Record<EventOf<'PartitionChanged'>['cause'], string>> = {

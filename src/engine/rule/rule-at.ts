@@ -19,6 +19,7 @@ const VERDICTS_OF: Partial<Record<Highlight, readonly Verdict['kind'][]>> = {
   leaderEpoch: ['elects', 'stepsDown'],
   produce: ['rejects', 'acknowledges', 'copies'],
   fetch: ['rejects'],
+  isr: ['proposesAddition', 'proposesRemoval'],
 };
 
 /**

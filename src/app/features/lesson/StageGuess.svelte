@@ -25,7 +25,7 @@
   const { session, predictions, prompts } = getRunContext();
 
   /** A smaller replica has room for a sign, but not for words. */
-  const WORDS = { width: 300, height: 30 };
+  const WORDS = { width: 400, height: 30 };
   const gesture = $derived(gestureOf(question.about));
   const replicas = $derived(replicasOf(question, places, session.run?.partitions ?? []));
   const scale = $derived(

@@ -151,7 +151,11 @@ function tallList(content: ListCard, place: CardPlace, controlLines: number): Fi
     text(content.title, { x: x + 2 * k, y: 1.15 * title }, title - k, { weight: 700 }),
   ];
   let y = 2.1 * title + controlLines * (CONTROL.side + CONTROL.gap);
-  const grows = name === 'producer';
+  const grows = name === 'producer' && box.height > 8 * small;
+  if (name === 'producer' && !grows)
+    shapes.push(
+      text(content.subtitle, { x: x + width, y: 1.15 * title }, small, { ...QUIET, anchor: 'end' }),
+    );
   // The controls show acks and the rate.
   if (grows && content.subtitle !== '' && controlLines < 2) {
     shapes.push(

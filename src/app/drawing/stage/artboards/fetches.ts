@@ -72,8 +72,13 @@ export function fetchMarks(
   const marks = content.links.flatMap((link) => {
     const [follower, source] = [rowOf(grid, link.broker), rowOf(grid, link.peer)];
     if (!link.isFetched || follower === undefined || source === undefined) return [];
+    // Records that were just truncated still lie in the slot from which the next fetch leaves.
+    const hasSlot = follower.records.every(({ selection }) => selection !== null);
     const own = content.fetches.filter(
-      ({ requester, receiver }) => requester === link.broker && receiver === link.peer,
+      ({ requester, receiver, at, isResponse }) =>
+        requester === link.broker &&
+        receiver === link.peer &&
+        (hasSlot || isResponse || at === 'receiver'),
     );
     const known = source.bars.find((bar) => bar.follower === link.broker)?.to;
     const way = wayOf(
@@ -123,9 +128,7 @@ export function fetchMarks(
       ...((source.barYs.has(link.broker) && source.bars.length > 0) || reaches('receiver')
         ? []
         : [port(grid.art, at('fetch port', points[3]), null)]),
-      ...(hasHome &&
-      follower.state !== 'down' &&
-      follower.records.every(({ selection }) => selection !== null)
+      ...(hasHome && follower.state !== 'down' && hasSlot
         ? [
             emptySlot(grid.art, at(`slot ${follower.next}`, way[0]), {
               ...grid.record,

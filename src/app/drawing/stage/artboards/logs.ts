@@ -15,6 +15,7 @@ import {
   tagWidth,
   tick,
   track,
+  truncated,
   unflushed,
   watermark,
 } from '../marks/logs';
@@ -64,6 +65,8 @@ export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content):
         { value: record.value, epoch, ...size, isFaint: state === 'down', others },
       ),
     );
+    if (record.selection === null && record.state === 'lost')
+      marks.push(truncated(art, place('truncated'), size));
     if (record.isUnflushed) marks.push(unflushed(art, place('unflushed'), size));
     // A low record has no room on its edge.
     if (size.height < 2.2 * small) continue;

@@ -66,7 +66,8 @@ export function recordsOf(
   const all: readonly WindowRecord[] = [...log.records, ...truncatedIn(frame, broker)];
   const showsEpochs =
     staging.coloursEpochs &&
-    view.brokers.some((each) => each.log.records.some(({ leaderEpoch }) => leaderEpoch > 0));
+    (staging.lessonHighlights.includes('leaderEpoch') ||
+      view.brokers.some((each) => each.log.records.some(({ leaderEpoch }) => leaderEpoch > 0)));
   const showsFlushes =
     isAbout(frame, 'disk') && subject.brokers.includes(brokerId) && !isDown(broker);
   const showsSequences = staging.lessonHighlights.includes('sequenceNumbers');

@@ -87,7 +87,8 @@ function outlineOf(
     highlight !== undefined && OF_ROWS.includes(highlight) && subject.brokers.includes(broker);
   const { verdict, decider, frame: decidedAt } = frame.rule;
   const isNews = highlight !== undefined && decidedAt !== null && frame.asked === undefined;
-  if (isNews && verdict.kind === 'rejects' && decider === broker) return 'bad';
+  const isOfRequest = isNews && ['produce', 'fetch', 'read'].includes(highlight);
+  if (isOfRequest && verdict.kind === 'rejects' && decider === broker) return 'bad';
   if (!isSubject) return null;
   // Of several brokers, only those that join or leave the ISR stand out, or else those with news.
   if (isNews && 'brokers' in verdict && verdict.kind !== 'assigns' && subject.brokers.length > 1) {

@@ -135,7 +135,9 @@ function verdictOf(
 }
 
 /** A proposal can be a deposed leader's, or one that the controller has accepted since. */
-function whoDecides(decision: Decision, { view: { partition } }: FrameData): string {
+function whoDecides(decision: Decision, { view: { partition }, cluster }: FrameData): string {
+  // The cluster view lacks the state of the rule's partition.
+  if (cluster !== undefined) return deciderText(decision);
   const { verdict, decider } = decision;
   if (verdict.kind !== 'proposesAddition' && verdict.kind !== 'proposesRemoval')
     return deciderText(decision);
@@ -145,16 +147,15 @@ function whoDecides(decision: Decision, { view: { partition } }: FrameData): str
   return isMade ? t().confirmed : deciderText(decision);
 }
 
-/** Whether the high watermark that a follower had to reach has moved on since. */
+/** Whether a leader's high watermark has moved on since it was compared. */
 function isOvertaken(
-  { verdict, decider, checks: [check] }: Decision,
-  { view }: FrameData,
+  { decider, checks: [check] }: Decision,
+  { view, cluster }: FrameData,
 ): boolean {
-  return (
-    verdict.kind === 'proposesAddition' &&
-    check !== undefined &&
-    'right' in check &&
-    check.right.value !== brokerOf(view, Number(decider))?.highWatermark
+  const leader = cluster === undefined ? brokerOf(view, Number(decider)) : undefined;
+  if (leader === undefined || check === undefined || !('left' in check)) return false;
+  return [check.left, check.right].some(
+    ({ name, value }) => name === 'HW' && value !== leader.highWatermark,
   );
 }
 
@@ -223,12 +224,11 @@ function valuesOf(
   { known, isOpen, hasMinimum }: { known: number; isOpen: boolean; hasMinimum: boolean },
 ): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
   const { positions, checks: all, verdict } = decision;
-  // A follower joins the ISR by its first comparison. The second says the same of the leader epoch's start, and of several
-  // followers that lag, the first stands for all.
-  // An acknowledgement's second comparison is news only in a step about min.insync.replicas.
-  const isByFirst =
-    verdict.kind.startsWith('proposes') || (verdict.kind === 'acknowledges' && !hasMinimum);
-  const checks = isByFirst ? all.slice(0, 1) : all;
+  // Of several comparisons, the card shows the one that failed, or else the one that the step is about.
+  const deciding =
+    all.find(({ isMet }) => !isMet) ??
+    all.at(hasMinimum && verdict.kind === 'acknowledges' ? -1 : 0);
+  const checks = hasConditions(decision) || deciding === undefined ? all : [deciding];
   const [only, second] = checks;
   if (only !== undefined && second === undefined && 'left' in only)
     return { terms: termsOf(only), sign: SIGNS[only.operator], lines: [] };
@@ -264,15 +264,13 @@ function lineOf(
   condition: (typeof ISR_CONDITIONS)[number] | undefined,
   isKnown: boolean,
 ): Words {
-  if (!('left' in check))
-    return { text: t().answer(capitalized(labelText(check)), check.isMet), tone: 'plain' };
-  const [left, right] = valueTexts(check);
-  const sign = isKnown ? SIGNS[check.operator] : '?';
-  if (condition === undefined)
+  if (!('left' in check) || condition === undefined)
     return {
-      text: `${labelText(check.left)} ${left} ${sign} ${labelText(check.right)} ${right}`,
+      text: t().answer(capitalized(labelText('left' in check ? check.left : check)), check.isMet),
       tone: 'plain',
     };
+  const [left, right] = valueTexts(check);
+  const sign = isKnown ? SIGNS[check.operator] : '?';
   return {
     text: `${isKnown ? t().answer(conditions()[condition], check.isMet) : t().question(conditions()[condition])} (${left} ${sign} ${right})`,
     tone: isKnown ? (check.isMet ? 'ok' : 'bad') : 'plain',

@@ -159,6 +159,18 @@ export const sequence = explainedMark<number>(
   0,
 );
 
+export const truncated = explainedMark<Size>(
+  'truncated',
+  'labels',
+  ({ width, height }, { k }) => [
+    line(
+      [-1, 1].map((side) => ({ x: side * 0.55 * width, y: -side * 0.55 * height })),
+      { stroke: 'bad-mark', strokeWidth: 2.5 * k },
+    ),
+  ],
+  SAMPLE,
+);
+
 export const unflushed = explainedMark<Size>(
   'unflushed',
   'labels',
