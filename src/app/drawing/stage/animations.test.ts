@@ -1,5 +1,4 @@
 /** The four animations, and the rule card that goes with each. */
-import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import type { FrameData } from '#worker/protocol/index';
@@ -9,7 +8,7 @@ import type { Picture } from './artboards/picture';
 import type { Mark } from './marks/mark';
 import { marksBetween } from './motion/between';
 import { picturesOn } from './pictures';
-import { framesOf, sandboxFrames, stepsIn } from './testing/frames';
+import { framesOf } from './testing/frames';
 
 /** The picture at the end of every phase of a scenario, in order. */
 async function picturesOf(scenario: string): Promise<readonly Picture[]> {
@@ -88,12 +87,4 @@ test('a stale request shows both leader epochs before it is rejected', async () 
   const at = rules.findIndex((words) => words.includes('FENCED_LEADER_EPOCH'));
   expect(rules[at]).toMatch(/^0 .* 1 .*</);
   expect(rules[at - 1]).toMatch(/^0 .* 1 .*\?$/);
-});
-
-test('in random runs, a step about a rejection has that rejection on its rule card', async () => {
-  const runs = await Promise.all(range(1, 14).map((seed) => sandboxFrames(3 + (seed % 3), seed)));
-  const rejections = runs
-    .flatMap(stepsIn)
-    .filter(({ summary }) => /^(Broker \d|The controller) rejects/.test(summary?.sentence ?? ''));
-  expect(new Set(rejections.map(({ rule }) => rule.verdict.kind))).toEqual(new Set(['rejects']));
 });

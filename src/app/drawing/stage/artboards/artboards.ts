@@ -127,9 +127,9 @@ const slide: Artboard = {
   isRoomy: true,
   cards: {
     producer: box(12, 68, 212, 340),
-    consumer: box(12, 420, 212, 114),
-    rule: box(256, 420, 700, 114),
-    controller: box(968, 420, 300, 114),
+    consumer: box(12, 418, 212, 108),
+    rule: box(256, 418, 700, 108),
+    controller: box(968, 418, 300, 108),
   },
   rows: box(268, 68, 808, 332),
   tallestRow: 110,
@@ -143,8 +143,8 @@ const slide: Artboard = {
     { bar: 9, gap: 5, pad: 6, tag: 28, hasOneTag: true },
   ],
   busX: 241,
-  railX: 1260,
-  request: { width: 144, height: 56, rest: { x: 1202, y: 386 }, x: 1150 },
+  railX: 1254,
+  request: { width: 144, height: 56, rest: { x: 1202, y: 386 }, x: 1146 },
   cluster: {
     rows: box(12, 84, 1256, 302),
     headWidth: 240,

@@ -325,7 +325,7 @@ export function keyMarks({ art, rows }: Grid): readonly Mark[] {
   const leader = rows.find(({ isMain }) => isMain);
   const epoch = leader?.records.at(leader.records.length / 2)?.epoch ?? 0;
   return (['uncommitted', 'committed'] as const).flatMap((state, at) => {
-    const [x, y] = [22, 26 + at * 26];
+    const [x, y] = [22, art.rows.y - 50 + at * 26];
     return [
       RECORDS[state](
         art,

@@ -106,7 +106,12 @@ export function requestMarks(
     const placing = {
       ...poseAt(stop),
       way,
-      opacity: host === undefined && !(isDelivered && (record === null || stop === 0)) ? 1 : 0,
+      opacity:
+        host === undefined &&
+        !request.isLeftOut &&
+        !(isDelivered && (record === null || stop === 0))
+          ? 1
+          : 0,
       scale: isDelivered && card !== null ? 0.6 : 1,
       enters: { ...poseAt(isResponse ? last : 0), scale: card === null ? 1 : 0.4 },
     };

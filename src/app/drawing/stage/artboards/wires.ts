@@ -63,7 +63,10 @@ function signRadius({ art, rows }: Grid): number {
   return Math.min(Math.max(9, 13 * art.k), (rows[0]?.base ?? 0) / 2 + 1);
 }
 
-/** The x of the lane in which a follower's wire passes the other rows. The wire of a nearer row lies further in, and more than three wires share two lanes, of which the outer has the faulty ones. */
+/**
+ * The x of the lane in which a follower's wire passes the other rows. The wire of a nearer row lies further in.
+ * More than three wires share two lanes, of which the outer has the faulty ones.
+ */
 export function laneX(
   follower: PlacedRow,
   source: PlacedRow,
@@ -128,7 +131,7 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
   const side = Math.sign(other.y - row.y);
   const x = left + art.gutter.laneX + art.gutter.laneWidth;
   const lane = [row.y, other.y].map((y) => ({ x, y }));
-  // The sign has the place of that of the broker's fetches, unless the broker fetches.
+  // A broker that fetches already has a sign at the end of its track.
   if (content.links.some((each) => each.isFetched && each.broker === broker))
     return {
       wires: [lane],

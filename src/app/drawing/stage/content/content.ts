@@ -202,6 +202,8 @@ export interface Request extends Traveller {
   /** Requests of one kind are counted together. */
   readonly kind: string;
   readonly count: number;
+  /** Set for routine traffic that is not drawn, although it is still on its way. */
+  readonly isLeftOut: boolean;
   /** The client whose wire it takes. An operator has none. */
   readonly client: 'producer' | 'consumer' | null;
   /** Its own card. Without one, it is a small token with its record or its sign. */

@@ -11,7 +11,8 @@ function consequence(text: string, verdict: string, who = t().consequence): Rule
   return { terms: [], sign: null, lines, setting: '', who, verdict, tone: 'warn' };
 }
 
-export function faultRuleOf({ view, subject, event }: FrameData): RuleCard | null {
+export function faultRuleOf({ view, subject, event, cluster }: FrameData): RuleCard | null {
+  if (cluster !== undefined) return null;
   const absence = absenceOf(view);
   const isOfController = event.type === 'NodeChanged' && event.node === 'controller';
   if (absence !== null && (isOfController || pendingChanges(view).length > 0))

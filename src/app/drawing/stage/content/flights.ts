@@ -198,6 +198,7 @@ function requestOf(flight: Flight, frame: FrameData, isStop: boolean): Request {
   return {
     ...traveller,
     isDelivered: traveller.isDelivered || isInside,
+    isLeftOut: isInside && !traveller.isDelivered,
     kind: requestKindOf(message),
     count,
     client: isOfClient ? (isProducers === true ? 'producer' : 'consumer') : null,

@@ -93,13 +93,8 @@ function outlineOf(
   // Of several brokers, only those that join or leave the ISR stand out, or else those with news.
   if (isNews && 'brokers' in verdict && verdict.kind !== 'assigns' && subject.brokers.length > 1) {
     const joins = verdict.kind === 'adds' || verdict.kind === 'proposesAddition';
-    return verdict.brokers.includes(broker)
-      ? joins
-        ? 'ok'
-        : status.tone === 'bad'
-          ? 'bad'
-          : 'warn'
-      : null;
+    if (!verdict.brokers.includes(broker)) return null;
+    return joins ? 'ok' : status.tone === 'bad' ? 'bad' : 'warn';
   }
   return subject.brokers.length === 1 || status.tone !== 'plain' ? status.tone : null;
 }
