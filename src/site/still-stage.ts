@@ -13,12 +13,12 @@ export function stillStage(stage: string): string {
     .slice(end)
     .replace(/<text[^>]*><\/text>|(?<=<text) class="svelte-\w+"/g, '')
     .replace(/><\/(rect|path|circle)>/g, '/>')
-    .replace(/ data-[a-z-]+="[^"]*"(?=[^<>]*>)| rotate\(0\)| transform="translate\(0 0\)"/g, '')
-    .replace(/(?<= (?:[xy]|rx|width|height)=")[\d.-]+|(?<=translate\([^)]*)\d+\.\d+/g, (length) =>
+    .replace(/ data-[a-z-]+="[^"]*"(?=[^<>]*>)/g, '')
+    .replace(/(?<= (?:[xy]|rx|width|height)=")[\d.-]+/g, (length) =>
       String(Math.round(Number(length))),
     )
     .replace(/(\d\.\d\d)\d+(?=[^<>]*>)/g, '$1')
-    .replace(/(?: [xy]="0"| fill-opacity="1"|translate\(0 0\) )(?=[^<>]*>)/g, '')
+    .replace(/(?: [xy]="0"| fill-opacity="1")(?=[^<>]*>)/g, '')
     .replace(/<g>(.*?)<\/g>/g, '$1')
     .replace(new RegExp(`(?:${USUAL.join('|')})(?=[^<>]*>)`, 'g'), '')
     .replace('<g', `<g${USUAL.join('')}`);

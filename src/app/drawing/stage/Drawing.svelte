@@ -76,7 +76,7 @@
     text-rendering: geometricPrecision;
   }
   @media (hover: hover) {
-    :global(:not(:hover, :focus-within)) > .hidesHandles [data-mark='handle'] {
+    :global(:not(:hover, :focus-within)) > .hidesHandles :global([data-mark='handle']) {
       visibility: hidden;
     }
   }
