@@ -234,7 +234,7 @@
       --bad-bg: #fff;
       --accent-bg: #f2f5fb;
       --e0: #236af8;
-      --e1: #7e0cbb;
+      --e1: #8144b8;
       --e2: #07596c;
       --on-epoch: #fff;
       color: #000;

@@ -1,10 +1,12 @@
 /**
  * The artboards. Each has a fixed size and a place for everything, and is scaled uniformly.
  *
- *     key        offset  0   1   2   3            epoch
- *     producer ─┬ head  [ track of slots ] sign lanes ⬡ ──── request ─┐ rail
- *               │       bars                                         │
- *     consumer ─┘ rule                                    controller ┘
+ *     key        offset  0   1   2   3           epoch
+ *     producer ─┬ head  [ track of slots ] sign ╮  ⬡ ── request ── sign ─ controller
+ *               │       bars ───────────────────╯
+ *     consumer ─┘ rule
+ *
+ * A small artboard has the controller under the rows, and one rail that leads to it.
  */
 import type { Box, Point, Size } from '../../../ui/layout/geometry';
 import type { Scale } from '../marks/mark';
@@ -22,6 +24,8 @@ export interface Density {
   readonly hasOneTag?: true;
   /** Whether a deposed leader has bars too. */
   readonly hasTwoLeaders?: true;
+  /** Low rows have smaller heads, type and slots than the artboard's usual ones. */
+  readonly inRows?: Pick<Artboard, 'head' | 'track' | 'title' | 'body'>;
 }
 
 interface Cards {
@@ -42,20 +46,20 @@ export interface Artboard extends Scale, Size {
   /** These count from the rows' left edge. */
   readonly head: { readonly x: number; readonly radius: number; readonly textX: number };
   readonly track: { readonly x: number; readonly width: number; readonly slots: number };
-  /** Beside the tracks: the sign of a follower's link, the lanes of the fetches' wires, and the leader epoch. */
+  /** Beside the tracks: the sign of a follower's link, the lanes to the leader and to other brokers, and the leader epoch. */
   readonly gutter: {
     readonly signX: number;
-    readonly laneX: number;
-    readonly laneWidth: number;
+    readonly lanes: readonly [toLeader: number, other: number];
     readonly epochX: number;
   };
   /** For up to three brokers, for four, and for more. */
   readonly densities: readonly [Density, Density, Density];
-  /** The x of the clients' wires, and of the controller's. */
+  /** The x of the clients' wires. */
   readonly busX: number;
-  readonly railX: number;
-  /** A request's card, where it rests in front of the controller, and its x on a broker's wire if it has room there. */
-  readonly request: Size & { readonly rest: Point; readonly x: number | null };
+  /** The x of the rail, and where a request rests in front of the controller. Null if each broker has a straight wire. */
+  readonly rail: { readonly x: number; readonly rest: Point } | null;
+  /** A request's card. */
+  readonly request: Size;
   /** Whether the key names the two kinds of record, and whether the page's controls have room. */
   readonly isRoomy?: true;
   /** What differs in the cluster view. */
@@ -71,50 +75,64 @@ function box(x: number, y: number, width: number, height: number): Box {
   return { x, y, width, height };
 }
 
+const WIDE_LOW_ROWS = {
+  head: { x: 30, radius: 18, textX: 58 },
+  track: { x: 200, width: 402, slots: 7 },
+  title: 18,
+  body: 15.5,
+};
+
 const wide: Artboard = {
-  width: 1200,
-  height: 680,
+  width: 1280,
+  height: 700,
   k: 1,
-  small: 15,
+  small: 15.5,
   body: 17,
   title: 21,
   isRoomy: true,
   cards: {
-    producer: box(12, 76, 184, 380),
-    consumer: box(12, 556, 184, 112),
-    rule: box(234, 556, 654, 112),
-    controller: box(904, 556, 284, 112),
+    producer: box(16, 80, 184, 400),
+    consumer: box(16, 586, 184, 100),
+    rule: box(248, 586, 1016, 100),
+    controller: box(1128, 80, 136, 478),
   },
-  rows: box(246, 76, 770, 450),
-  tallestRow: 124,
+  rows: box(260, 80, 700, 478),
+  tallestRow: 152,
   ruler: 51,
-  head: { x: 44, radius: 25, textX: 82 },
-  track: { x: 234, width: 420, slots: 7 },
-  gutter: { signX: 675, laneX: 696, laneWidth: 20, epochX: 742 },
+  head: { x: 42, radius: 25, textX: 78 },
+  track: { x: 230, width: 372, slots: 6 },
+  gutter: { signX: 619, lanes: [640, 649], epochX: 673 },
   densities: [
-    { bar: 27, gap: 12, pad: 12, tag: 30, hasTwoLeaders: true },
-    { bar: 23, gap: 8, pad: 9, tag: 28, hasTwoLeaders: true },
-    { bar: 19, gap: 6, pad: 7, tag: 23 },
+    { bar: 28, gap: 12, pad: 12, tag: 30, hasTwoLeaders: true },
+    { bar: 25, gap: 10, pad: 10, tag: 28, hasTwoLeaders: true, inRows: WIDE_LOW_ROWS },
+    { bar: 20, gap: 8, pad: 8, tag: 25, inRows: WIDE_LOW_ROWS },
   ],
-  busX: 214,
-  railX: 1178,
-  request: { width: 122, height: 50, rest: { x: 1130, y: 524 }, x: 1080 },
+  busX: 224,
+  rail: null,
+  request: { width: 124, height: 50 },
   cluster: {
-    rows: box(12, 92, 1176, 430),
-    headWidth: 216,
+    rows: box(16, 96, 1248, 454),
+    headWidth: 222,
     cards: {
-      producer: box(12, 556, 324, 54),
-      consumer: box(12, 616, 324, 52),
-      rule: box(348, 556, 590, 112),
-      controller: box(950, 556, 238, 112),
+      producer: box(16, 576, 336, 53),
+      consumer: box(16, 635, 336, 51),
+      rule: box(364, 576, 642, 110),
+      controller: box(1018, 576, 246, 110),
     },
     withControls: {
-      producer: box(176, 556, 296, 54),
-      consumer: box(176, 616, 296, 52),
-      rule: box(482, 556, 462, 112),
-      controller: box(954, 556, 234, 112),
+      producer: box(186, 576, 304, 53),
+      consumer: box(186, 635, 304, 51),
+      rule: box(500, 576, 512, 110),
+      controller: box(1022, 576, 242, 110),
     },
   },
+};
+
+const SLIDE_LOW_ROWS = {
+  head: { x: 28, radius: 17, textX: 54 },
+  track: { x: 218, width: 366, slots: 6 },
+  title: 19,
+  body: 18,
 };
 
 const slide: Artboard = {
@@ -126,25 +144,25 @@ const slide: Artboard = {
   title: 23,
   isRoomy: true,
   cards: {
-    producer: box(12, 68, 212, 340),
-    consumer: box(12, 418, 212, 108),
-    rule: box(256, 418, 700, 108),
-    controller: box(968, 418, 300, 108),
+    producer: box(14, 68, 206, 344),
+    consumer: box(14, 421, 206, 100),
+    rule: box(256, 421, 1010, 100),
+    controller: box(1124, 68, 142, 334),
   },
-  rows: box(268, 68, 808, 332),
+  rows: box(266, 68, 680, 334),
   tallestRow: 110,
   ruler: 48,
-  head: { x: 42, radius: 25, textX: 78 },
-  track: { x: 244, width: 444, slots: 6 },
-  gutter: { signX: 709, laneX: 730, laneWidth: 22, epochX: 780 },
+  head: { x: 40, radius: 25, textX: 76 },
+  track: { x: 242, width: 342, slots: 5 },
+  gutter: { signX: 600, lanes: [620, 629], epochX: 653 },
   densities: [
     { bar: 25, gap: 9, pad: 10, tag: 30, hasTwoLeaders: true },
-    { bar: 13, gap: 7, pad: 8, tag: 28 },
-    { bar: 9, gap: 5, pad: 6, tag: 28, hasOneTag: true },
+    { bar: 18, gap: 6, pad: 7, tag: 26, inRows: SLIDE_LOW_ROWS },
+    { bar: 11, gap: 5, pad: 6, tag: 26, hasOneTag: true, inRows: SLIDE_LOW_ROWS },
   ],
-  busX: 241,
-  railX: 1254,
-  request: { width: 144, height: 56, rest: { x: 1202, y: 386 }, x: 1146 },
+  busX: 238,
+  rail: null,
+  request: { width: 140, height: 54 },
   cluster: {
     rows: box(12, 84, 1256, 302),
     headWidth: 240,
@@ -175,15 +193,15 @@ const tall: Artboard = {
   ruler: 31,
   head: { x: 24, radius: 14, textX: 43 },
   track: { x: 140, width: 144, slots: 4 },
-  gutter: { signX: 296, laneX: 308, laneWidth: 7, epochX: 329 },
+  gutter: { signX: 296, lanes: [308, 314], epochX: 329 },
   densities: [
     { bar: 17, gap: 8, pad: 7, tag: 21, hasTwoLeaders: true },
     { bar: 10, gap: 6, pad: 6, tag: 20 },
     { bar: 7, gap: 4, pad: 5, tag: 18 },
   ],
   busX: 10,
-  railX: 384,
-  request: { width: 196, height: 22, rest: { x: 294, y: 413 }, x: null },
+  rail: { x: 384, rest: { x: 294, y: 413 } },
+  request: { width: 196, height: 22 },
   cluster: { rows: box(4, 98, 388, 300), headWidth: 116 },
 };
 
@@ -204,7 +222,8 @@ const square: Artboard = {
     { bar: 7, gap: 4, pad: 4, tag: 18, hasOneTag: true },
     { bar: 5, gap: 3, pad: 3, tag: 18, hasOneTag: true },
   ],
-  request: { ...tall.request, height: 20, rest: { x: 294, y: 286 } },
+  rail: { x: 384, rest: { x: 294, y: 286 } },
+  request: { ...tall.request, height: 20 },
   cluster: { rows: box(4, 94, 388, 180), headWidth: 116 },
 };
 
@@ -226,20 +245,20 @@ const low: Artboard = {
     rule: box(3, 214, 388, 76),
     controller: box(396, 214, 211, 76),
   },
-  rows: box(157, 40, 342, 164),
+  rows: box(153, 40, 342, 164),
   tallestRow: 70,
   ruler: 29,
   head: tall.head,
   track: tall.track,
   gutter: tall.gutter,
   densities: [
-    { bar: 10, gap: 5, pad: 5, tag: 18 },
+    { bar: 11, gap: 5, pad: 5, tag: 18 },
     { bar: 6, gap: 3, pad: 4, tag: 18, hasOneTag: true },
     { bar: 4, gap: 2, pad: 3, tag: 18, hasOneTag: true },
   ],
-  busX: 143,
-  railX: 600,
-  request: { width: 96, height: 34, rest: { x: 559, y: 194 }, x: 550 },
+  busX: 141,
+  rail: { x: 507, rest: { x: 562, y: 192 } },
+  request: { width: 94, height: 34 },
   cluster: { rows: box(139, 50, 468, 140), headWidth: 116 },
 };
 
@@ -253,17 +272,18 @@ const pair: Artboard = {
     rule: box(3, 372, 388, 76),
     controller: box(396, 372, 211, 76),
   },
-  rows: box(157, 44, 342, 312),
+  rows: box(153, 44, 342, 312),
   tallestRow: tall.tallestRow,
   ruler: tall.ruler,
   densities: tall.densities,
-  request: { ...low.request, rest: { x: 559, y: 352 } },
+  rail: { x: 507, rest: { x: 562, y: 350 } },
   cluster: { rows: box(139, 52, 468, 292), headWidth: 116 },
 };
 
 /** Only the brokers and their logs, for a reader who knows no Kafka yet. */
 const plain: Artboard = {
   ...wide,
+  tallestRow: 124,
   width: 540,
   height: 340,
   small: 17,

@@ -1,25 +1,14 @@
 /** The cards of the clients and the controller. A low card has its lines beside its title. */
 import { sort } from 'd3';
-import t from '#texts/cards';
-import stage from '#texts/stage';
 import type { CardName } from '#worker/protocol/index';
 import type { Box } from '../../../ui/layout/geometry';
 import { shortenText } from '../../../ui/layout/text';
 import type { CardLine, FieldCard, ListCard } from '../content/content';
 import { card, downCard, label, outline } from '../marks/brokers';
 import type { ControlPlace, Mark } from '../marks/mark';
-import {
-  centred,
-  chip,
-  fontOf,
-  hexagon,
-  inkOf,
-  rect,
-  text,
-  widthOf,
-  type Shape,
-} from '../marks/shapes';
+import { centred, fontOf, inkOf, rect, text, widthOf, type Shape } from '../marks/shapes';
 import type { Artboard } from './artboards';
+import { fieldShapes, isLowCard } from './fields';
 import { CONTROL, ORDER, targetOf, type ControlNeeds } from './picture';
 import { wrapped } from './wrap';
 
@@ -43,7 +32,7 @@ export interface PlacedCard {
 
 export function placeCard(content: ListCard | FieldCard, place: CardPlace): PlacedCard {
   const { name, box, art, needs, isSubject } = place;
-  const isLow = box.height < 3.6 * art.small + 4;
+  const isLow = isLowCard(box, art);
   const hasControls = name !== 'consumer' && needs?.things.includes(name) === true;
   const hasRoom =
     hasControls &&
@@ -57,17 +46,17 @@ export function placeCard(content: ListCard | FieldCard, place: CardPlace): Plac
     more = [],
   } = 'lines' in content
     ? (isLow ? lowList : tallList)(content, place, lines)
-    : fields(content, place, isLow);
+    : { shapes: fieldShapes(content, box, art, hasRoom), height: box.height };
   const own = { x: 0, y: 0, width: box.width, height };
   const { side, gap } = CONTROL;
   const inset = 12 * art.k;
   const free =
-    name === 'producer'
+    box.height > box.width || name === 'producer'
       ? {
           x: inset,
           y: 2.1 * art.title,
           width: box.width - 2 * inset,
-          height: lines * (side + gap) - gap,
+          height: Math.max(1, lines) * (side + gap) - gap,
         }
       : { x: box.width - 10 - 3 * side - 2 * gap, y: 7, width: 3 * side + 2 * gap, height: side };
   const outside = place.controls && {
@@ -233,94 +222,5 @@ function lowList(content: ListCard, place: CardPlace): Filled {
         place,
       );
     }),
-  };
-}
-
-function fields(content: FieldCard, { box, art }: CardPlace, isLow: boolean): Filled {
-  const { k, small, title } = art;
-  const { leader, epoch, isr } = content;
-  const { width, height } = box;
-  // A few brokers, such as the fenced ones, are a fourth field.
-  const named = content.extra?.brokers.length ?? 0;
-  const fourth =
-    art.isRoomy &&
-    !isLow &&
-    named > 0 &&
-    named <= 2 &&
-    (isr?.length ?? 0) <= 3 &&
-    width >= 18.5 * small
-      ? content.extra
-      : null;
-  const extra = fourth === null ? content.extra : null;
-  const x = 14 * k;
-  const radius = Math.min(small * 0.74, 11.5);
-  const [upper, lower] = isLow ? [0.26, 0.69] : extra === null ? [0.52, 0.76] : [0.44, 0.64];
-  const [labelY, valueY] = [upper * height, lower * height];
-  const chips = (
-    brokers: readonly number[],
-    from: number,
-    y: number,
-    end: number,
-    fill: string,
-    most = radius,
-  ): Shape[] => {
-    const pitch = Math.min(2 * most + 2 * k, (end - from) / Math.max(1, brokers.length));
-    return brokers.flatMap((broker, at) =>
-      chip(broker, { x: from + (at + 0.5) * pitch - k, y }, pitch / 2 - k, fill),
-    );
-  };
-  const field = (name: string, from: number, brokers: readonly number[], fill: string): Shape[] => [
-    text(name, { x: from, y: labelY }, small, QUIET),
-    ...(brokers.length === 0
-      ? [text(stage().none, { x: from, y: valueY }, small, { fill: 'bad' })]
-      : chips(brokers, from, valueY, width - 8 * k, fill)),
-  ];
-  const leaderX = isLow ? width - 17.2 * small : x;
-  const epochX = leaderX + 4.1 * small;
-  const isrX = epoch === null ? epochX : epochX + 3.7 * small;
-  const extraY = height * (isLow ? 0.72 : 0.86);
-  const extraEnd = isLow ? leaderX - 4 : width - x;
-  return {
-    height,
-    shapes: [
-      text(
-        content.title,
-        { x, y: isLow ? height * (extra ? 0.29 : 0.5) : height * 0.21 },
-        isLow ? small + 1 : title - k,
-        { weight: 700, fill: content.isDown ? 'ink2' : 'ink' },
-      ),
-      ...(leader === null ? [] : field(t().leader, leaderX, leader, 'ink')),
-      ...(epoch === null
-        ? []
-        : [
-            text(t().epoch, { x: epochX, y: labelY }, small, QUIET),
-            ...hexagon(epoch, { x: epochX + radius, y: valueY }, radius * 1.12),
-          ]),
-      ...(isr === null ? [] : field('ISR', isrX, isr, 'ok')),
-      ...(fourth === null
-        ? []
-        : field(
-            fourth.text,
-            isrX + Math.max(2, isr?.length ?? 0) * (2 * radius + 2 * k) + 9 * k,
-            fourth.brokers,
-            'ink2',
-          )),
-      ...(extra === null
-        ? []
-        : [
-            text(extra.text, { x, y: extraY }, small, {
-              fill: inkOf(extra.tone),
-              room: extraEnd - x,
-            }),
-            ...chips(
-              extra.brokers,
-              x + widthOf(extra.text, small, 600) + 7 * k,
-              extraY,
-              extraEnd,
-              'ink2',
-              small * 0.64,
-            ),
-          ]),
-    ],
   };
 }

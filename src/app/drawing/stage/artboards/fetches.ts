@@ -6,8 +6,9 @@
  *               ======(fetch)──╮
  *     follower  [a][b][ ]──────╯
  */
+import { sort } from 'd3';
 import { bottomOf, square, type Point, type Size } from '../../../ui/layout/geometry';
-import type { Content, Fetch, Link } from '../content/content';
+import type { Content, Fetch } from '../content/content';
 import { emptySlot, RECORDS } from '../marks/logs';
 import { LAYERS, type Mark, type Placing } from '../marks/mark';
 import { arrowhead, count, fetchCarrier, fetchWidth, innerWire, port } from '../marks/network';
@@ -15,17 +16,11 @@ import { epochColour, ORIGIN, rect } from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { ORDER, targetOf } from './picture';
 import { rowOf, type Grid, type PlacedRow } from './rows';
-import { laneX } from './wires';
 
 type Way = readonly [home: Point, lane: Point, turn: Point, dock: Point];
 
-function wayOf(
-  follower: PlacedRow,
-  source: PlacedRow,
-  { offset, isOpen }: { offset: number; isOpen: boolean },
-  grid: Grid,
-): Way {
-  const x = laneX(follower, source, grid, isOpen);
+function wayOf(follower: PlacedRow, source: PlacedRow, offset: number, grid: Grid): Way {
+  const x = grid.left + grid.art.gutter.lanes[source.isMain ? 0 : 1];
   const barY = source.barYs.get(follower.broker);
   // A broker that does not lead has no bars, so a fetch stops at the edge of its row.
   const inset = Math.min(14 * grid.art.k, source.base / 4);
@@ -63,94 +58,79 @@ export function copyMark(
   return { ...copy, layer: LAYERS.indexOf('copies'), shapes: [...under, ...copy.shapes] };
 }
 
+/** The wires share their lane, where a busy one lies on top, and a faulty one under the others. */
 export function fetchMarks(
   content: Content,
   grid: Grid,
 ): { marks: readonly Mark[]; wires: ReadonlyMap<number, readonly Point[]> } {
+  const { art } = grid;
   const wires = new Map<number, readonly Point[]>();
-  const { first, slots } = content.window;
-  const marks = content.links.flatMap((link) => {
+  const links = sort(
+    content.links.filter(({ isFetched }) => isFetched),
+    ({ state, isIdle }) => (state === 'open' || state === 'slow') && !isIdle,
+    ({ broker }) =>
+      content.fetches.some((each) => each.requester === broker && each.record !== null),
+  );
+  const marks = links.flatMap((link) => {
     const [follower, source] = [rowOf(grid, link.broker), rowOf(grid, link.peer)];
-    if (!link.isFetched || follower === undefined || source === undefined) return [];
+    if (follower === undefined || source === undefined) return [];
     // Records that were just truncated still lie in the slot from which the next fetch leaves.
-    const hasSlot = follower.records.every(({ selection }) => selection !== null);
+    const hasSlot = follower.records.every(({ state }) => state !== 'truncated');
+    // While the user has scrolled back, the ends of the logs are out of view.
+    const isInView = follower.next < content.window.first + content.window.slots;
     const own = content.fetches.filter(
       ({ requester, receiver, at, isResponse }) =>
+        isInView &&
         requester === link.broker &&
         receiver === link.peer &&
         (hasSlot || isResponse || at === 'receiver'),
     );
-    const known = source.bars.find((bar) => bar.follower === link.broker)?.to;
-    const way = wayOf(
-      follower,
-      source,
-      { offset: own[0]?.offset ?? known ?? follower.next, isOpen: link.state === 'open' },
-      grid,
-    );
-    // While the user has scrolled back, the ends of the logs are out of view.
-    const hasHome = follower.next < first + slots;
-    const reaches = (side: Fetch['at']): boolean =>
-      hasHome &&
-      own.some(
-        ({ at, isTraced, isStuck, record }) =>
-          (at === side && !(isStuck && record !== null && side === 'requester')) ||
-          (side === 'requester'
-            ? isTraced && at === 'receiver' && !isStuck
-            : record !== null && !isStuck),
-      );
-    const edge = grid.edgeX(Infinity);
-    const points = [
-      { ...way[0], x: edge },
-      way[1],
-      way[2],
-      { ...way[3], x: Math.max(way[3].x, edge) },
-    ] as const;
-    const slot = { ...way[0], x: way[0].x + grid.record.width / 2 };
-    const start = reaches('requester') ? slot : points[0];
-    const parts = {
-      gutter: points,
-      ...(reaches('requester') && { home: [points[0], slot] }),
-      ...(reaches('receiver') && { bar: [points[3], way[3]] }),
-    };
-    wires.set(link.broker, points);
     const [fetch] = own;
+    const known = source.bars.find((bar) => bar.follower === link.broker)?.to ?? null;
+    const way = wayOf(follower, source, fetch?.offset ?? known ?? Infinity, grid);
+    const [home, lane, turn, dock] = way;
+    const hasHome = isInView && follower.note === null && follower.state !== 'down';
+    const edge = grid.edgeX(Infinity);
+    const start = { ...home, x: hasHome ? home.x + grid.record.width / 2 : edge };
+    const hasBar = source.barYs.has(link.broker);
+    const end = hasBar ? { ...dock, x: dock.x - grid.pitch / 2 + 9 * art.k } : dock;
+    // A fetch that cannot leave takes the place of its slot.
+    const isBlocked = own.some(
+      (each) => each.isStuck && each.at === 'requester' && !each.isResponse,
+    );
+    wires.set(link.broker, [
+      { ...home, x: edge },
+      lane,
+      turn,
+      { ...dock, x: Math.max(dock.x, edge) },
+    ]);
     const colour = fetch?.record ? epochColour(fetch.record.epoch) : undefined;
     const at = (name: string, point: Point) => ({ key: `${name} ${link.broker}`, ...point });
     return [
-      ...Object.entries(parts).map(([part, corners]) =>
-        innerWire(grid.art, at(`fetch wire ${part} ${link.peer}`, ORIGIN), {
-          points: corners,
-          state: link.state,
-          isIdle: link.isIdle,
-          busy: colour,
-        }),
-      ),
-      ...((source.barYs.has(link.broker) && source.bars.length > 0) || reaches('receiver')
-        ? []
-        : [port(grid.art, at('fetch port', points[3]), null)]),
-      ...(hasHome && follower.state !== 'down' && hasSlot
+      innerWire(art, at(`fetch wire ${link.peer}`, ORIGIN), {
+        points: [start, lane, turn, end],
+        state: link.state,
+        isIdle: link.isIdle,
+        busy: colour,
+      }),
+      ...(hasBar ? [] : [port(art, at('fetch port', dock), null)]),
+      ...(hasHome && hasSlot && !isBlocked
         ? [
-            emptySlot(grid.art, at(`slot ${follower.next}`, way[0]), {
+            emptySlot(art, at(`slot ${follower.next}`, home), {
               ...grid.record,
               colour: colour ?? 'ink3',
             }),
           ]
         : []),
-      ...(fetch && link.state === 'open'
-        ? [directionOf(fetch, link, { way, start, colour }, grid)]
+      ...(fetch && link.state === 'open' && !link.isIdle
+        ? [directionOf(fetch, { way, start, colour }, grid)]
         : []),
-      ...(hasHome
-        ? own.flatMap((each, place) =>
-            carrierMarks(each, way, {
-              grid,
-              source,
-              isCovered:
-                own.slice(0, place).some((other) => other.at === each.at) ||
-                waitingWith(each, content, grid).indexOf(each) > 0,
-              number: waitingWith(each, content, grid).length,
-            }),
-          )
-        : []),
+      ...own.flatMap((each, place) => {
+        const together = waitingWith(each, content, grid);
+        const isCovered =
+          own.slice(0, place).some((other) => other.at === each.at) || together.indexOf(each) > 0;
+        return carrierMarks(each, way, { grid, source, isCovered, number: together.length });
+      }),
     ];
   });
   return { marks, wires };
@@ -169,31 +149,27 @@ function waitingWith(fetch: Fetch, { fetches }: Content, grid: Grid): readonly F
   );
 }
 
-/** A request's arrow points along the gutter towards the leader, and a response's into the follower's slot. */
+/** A request's arrow points along the lane towards the leader, and a response's into the follower's slot. */
 function directionOf(
-  fetch: Fetch,
-  { broker }: Link,
+  { requester, isResponse }: Fetch,
   { way, start, colour }: { way: Way; start: Point; colour: string | undefined },
   { art, rows }: Grid,
 ): Mark {
   const [, lane, turn] = way;
+  const key = `direction ${requester} ${isResponse}`;
+  if (isResponse)
+    return arrowhead(
+      art,
+      { key, x: start.x + 5 * art.k, y: start.y },
+      { angle: 180, colour: colour ?? 'ink3' },
+    );
   const up = Math.sign(turn.y - lane.y);
-  const key = `direction ${broker} ${fetch.isResponse}`;
-  return fetch.isResponse
-    ? arrowhead(
-        art,
-        { key, x: start.x + 5 * art.k, y: start.y },
-        { angle: 180, colour: colour ?? 'ink3' },
-      )
-    : arrowhead(
-        art,
-        {
-          key,
-          x: lane.x,
-          y: lane.y + up * Math.min(Math.abs(turn.y - lane.y) / 2, (rows[0]?.base ?? 0) * 0.36),
-        },
-        { angle: 90 * up, colour: 'ink3' },
-      );
+  const rise = Math.min(Math.abs(turn.y - lane.y) / 2, (rows[0]?.base ?? 0) * 0.36);
+  return arrowhead(
+    art,
+    { key, x: lane.x, y: lane.y + up * rise },
+    { angle: 90 * up, colour: 'ink3' },
+  );
 }
 
 function carrierMarks(
@@ -224,14 +200,14 @@ function carrierMarks(
     width: low >= small + 2 ? Math.min(widest, fetchWidth(look, art)) : isAtEdge ? low : 1.8 * low,
     height: low,
   };
+  const onBar = {
+    width: Math.min(pill.width, Math.max(1.3 * low, 0.7 * small * (record?.value.length ?? 0) + 6)),
+    height: low,
+  };
   const size =
-    record === null || stop === 3
-      ? pill
-      : stop === 0
-        ? slot
-        : square(Math.min(slot.height, 32 * k));
+    record === null ? pill : { 0: slot, 1: square(Math.min(slot.height, 32 * k)), 3: onBar }[stop];
   // A fetch that is wider than its slot begins where the slot does. At the edge of a row, it ends at its wire.
-  const from = stop === 1 ? grid.left + art.gutter.laneX : way[stop].x;
+  const from = way[stop].x;
   const x = from + (isAtEdge ? low - size.width : Math.max(0, size.width - grid.pitch + 4 * k)) / 2;
   const placing = { ...way[stop], x, way, stop, opacity: isCovered ? 0 : 1 };
   const target = isDelivered
@@ -255,17 +231,8 @@ function carrierMarks(
   };
   const counted = number > 1 && !isCovered ? [count(art, beside, number)] : [];
   if (record === null) return [carrier, ...counted];
-  const inset = isDelivered ? 0 : Math.min(8 * k, size.height / 6);
-  const copy = {
-    width:
-      stop === 0
-        ? size.width - inset
-        : Math.min(
-            size.width - inset,
-            Math.max(size.height * 1.3, small * 0.7 * record.value.length + 6),
-          ),
-    height: size.height - inset,
-  };
+  const inset = isDelivered || stop === 3 ? 0 : Math.min(8 * k, size.height / 6);
+  const copy = { width: size.width - inset, height: size.height - inset };
   const original = {
     x: grid.slotX(fetch.offset),
     y: source.y,

@@ -57,7 +57,7 @@ export function headMarks(
   const controls = hasControls ? place.controls : null;
   const { textX: x } = art.head;
   const room = width - x;
-  const y = base / 2 - (controls === 'below' ? 18 : 0);
+  const y = base / 2 - (controls === 'below' ? 19 : 0);
   const name = t().broker(broker);
   const nameLook = { fill: state === 'down' ? 'ink2' : 'ink', weight: 700, room } as const;
   const statusLook = {
@@ -88,7 +88,7 @@ export function headMarks(
   const { side, gap } = CONTROL;
   const headBox = { x: 0, y: 0, width, height: base };
   const boxes = {
-    below: { x, y: y + 24, width: 3 * side + 2 * gap, height: side },
+    below: { x, y: y + 26, width: 3 * side + 2 * gap, height: side },
     beside: { x: width - 4, y: y - side / 2, width: BESIDE - gap, height: side },
   };
   const control: ControlPlace = {

@@ -15,7 +15,6 @@ import {
   tagWidth,
   tick,
   track,
-  truncated,
   unflushed,
   watermark,
 } from '../marks/logs';
@@ -29,7 +28,11 @@ const QUIET = { fill: 'ink2', weight: 500 } as const;
 /** The width of the control for min.insync.replicas. */
 const MINIMUM_WIDTH = 154;
 
-export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content): readonly Mark[] {
+export function logMarks(
+  row: PlacedRow,
+  grid: Grid,
+  { window, rows, links }: Content,
+): readonly Mark[] {
   const { art, record: size, pitch } = grid;
   const { k, small } = art;
   const { broker, y, state } = row;
@@ -41,11 +44,14 @@ export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content):
     { x: 3 * k, y: -size.height / 2, width: end - start - 6 * k, height: size.height },
     padding,
   );
+  // A follower's wire, or a note, takes the place of the empty slots.
+  const isBare =
+    row.note === null && !links.some((link) => link.isFetched && link.broker === broker);
   const [crownAt, crownSize] = crownOn(badgeOf(row, art));
   const marks = [
     track(art, at('track', { x: start, y }), {
       box: well,
-      dots: range(window.slots).map((slot) => (slot + 0.5) * pitch),
+      dots: range(isBare ? window.slots : 0).map((slot) => (slot + 0.5) * pitch),
       isDown: state === 'down',
     }),
   ];
@@ -65,8 +71,6 @@ export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content):
         { value: record.value, epoch, ...size, isFaint: state === 'down', others },
       ),
     );
-    if (record.selection === null && record.state === 'lost')
-      marks.push(truncated(art, place('truncated'), size));
     if (record.isUnflushed) marks.push(unflushed(art, place('unflushed'), size));
     // A low record has no room on its edge.
     if (size.height < 2.2 * small) continue;
@@ -87,7 +91,9 @@ export function logMarks(row: PlacedRow, grid: Grid, { window, rows }: Content):
   if (window.first > 0) marks.push(more('earlier', start - 8 * k, 180));
   if (row.next > window.first + window.slots) marks.push(more('later', end + 6 * k, 0));
   if (row.note !== null)
-    marks.push(backedWords(grid, at('note', { x: end - 6 * k, y }), row.note, 'well'));
+    marks.push(
+      label(art, at('note', { x: start + 12 * k, y }), [text(row.note, ORIGIN, small, QUIET)]),
+    );
   if (row.epoch !== null)
     marks.push(
       believedEpoch(art, at('epoch', { x: grid.left + art.gutter.epochX, y }), {
@@ -128,8 +134,11 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
   const ys = row.bars.flatMap(({ follower }) => row.barYs.get(follower) ?? []);
   if (ys.length === 0) return [];
   // The words on an empty bar keep clear of the high watermark.
-  const isLineLate = grid.edgeX(row.watermark?.offset ?? 0) > (start + end) / 2;
-  const wordsEnd = isLineLate ? start + widthOf(t().noFetch, small, 500) + 22 * k : end;
+  const [lineX, wordsWidth] = [
+    grid.edgeX(row.watermark?.offset ?? 0),
+    widthOf(t().noFetch, small, 500) + 20 * k,
+  ];
+  const wordsEnd = (lineX > start + wordsWidth ? start : lineX) + wordsWidth;
   const caption = {
     key: `fetched by ${row.broker}`,
     x: start - 8 * k - (isLabelled ? 2 * radius + 8 * k : 0),
@@ -163,7 +172,7 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
           { ...at('bar', start), target },
           {
             x: 0,
-            length: end - start,
+            length: grid.edgeX(row.next) - start,
             filled: to === null && state !== 'holdsBack' ? null : grid.edgeX(to ?? 0) - start,
             height,
           },
@@ -224,7 +233,7 @@ export function tagMarks(
               tone: isr.tone,
               look: 'solid',
               height,
-              ...(hasControl && { height: CONTROL.side, tail: CONTROL.side }),
+              ...(hasControl && { height: CONTROL.side - 2, tail: CONTROL.side }),
             },
           );
           return { mark, right: mark.x + rightOf(control) };
@@ -263,7 +272,7 @@ function watermarkMarks(
   const size = { width: tagWidth(words, art), height: density.tag };
   const limits = {
     min: leastX + size.width / 2,
-    max: grid.left + art.gutter.epochX - size.width / 2,
+    max: grid.left + art.gutter.signX - 14 * art.k - size.width / 2,
   };
   const target = targetOf(own, size, { testId: 'high-watermark', order: ORDER.watermark });
   return [
@@ -286,12 +295,8 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
     label(art, { key, x, y }, [text(value, ORIGIN, small, { ...QUIET, ...look })]);
   const every = Math.ceil((`${first + slots}`.length * small * 0.65) / grid.pitch);
   const [start, end] = [grid.edgeX(0), grid.edgeX(Infinity)];
-  // Where it has room, the scroll bar stands before the numbers, because next to them it seems to mark some offsets.
-  const length = art.isRoomy ? 104 : end - start;
-  const barAt = art.isRoomy
-    ? { x: start - widthOf(t().offset, small, 500) - 22 - length, y: y + 1 }
-    : { x: start, y: y - small * 0.85 };
-  const bar = { x: 0, y: -2.5 * k, width: length, height: 5 * k };
+  const barAt = { x: start, y: y - small * 0.85 };
+  const bar = { x: 0, y: -2.5 * k, width: end - start, height: 5 * k };
   const width = Math.max(14 * k, (bar.width * slots) / total);
   const thumb = { ...bar, width, x: ((bar.width - width) * first) / Math.max(1, total - slots) };
   const description = d().window(first, Math.min(first + slots, total - 1) - 1, total - 1);
@@ -324,8 +329,8 @@ export function keyMarks({ art, rows }: Grid): readonly Mark[] {
   const { small } = art;
   const leader = rows.find(({ isMain }) => isMain);
   const epoch = leader?.records.at(leader.records.length / 2)?.epoch ?? 0;
-  return (['uncommitted', 'committed'] as const).flatMap((state, at) => {
-    const [x, y] = [22, art.rows.y - 50 + at * 26];
+  return (['committed', 'uncommitted'] as const).flatMap((state, at) => {
+    const [x, y] = [27 + at * (widthOf(t().committed, small, 500) + 42), art.rows.y - art.ruler];
     return [
       RECORDS[state](
         art,

@@ -14,13 +14,15 @@ import { headMarks } from './heads';
 import { barMarks, keyMarks, logMarks, rulerMarks, tagMarks } from './logs';
 import { byLayer, ORDER, targetOf, type ControlNeeds, type Picture } from './picture';
 import { requestMarks, routeOf } from './requests';
-import { controlsPlace, gridOf, slotBox, type Grid } from './rows';
+import { controlsPlace, gridOf, rowsArtboard, slotBox, type Grid } from './rows';
 import { ruleMarks } from './rule-card';
 import { wireMarks, type CardBoxes } from './wires';
 
 /** How many records of a log an artboard shows. */
 export function slotsOn(art: Artboard, brokers: number, needs: ControlNeeds | null): number {
-  return art.track.slots - Number(controlsPlace(art, brokers, needs) === 'beside');
+  return (
+    rowsArtboard(art, brokers).track.slots - Number(controlsPlace(art, brokers, needs) === 'beside')
+  );
 }
 
 export function cardMarks(
@@ -62,21 +64,20 @@ export function partitionPicture(
 ): Picture {
   const grid = gridOf(content, art, needs);
   const { rows, controls, density } = grid;
-  const width = art.track.x - 8 * art.k;
+  const width = grid.art.track.x - 8 * art.k;
   const marks = rows.flatMap((row) => [
-    ...headMarks(row, { box: row.box, base: row.base, width, controls }, art, needs),
+    ...headMarks(row, { box: row.box, base: row.base, width, controls }, grid.art, needs),
     ...logMarks(art.cards === null ? { ...row, epoch: null } : row, grid, content),
   ]);
   const cards = cardMarks(content, art, { boxes: art.cards, needs });
   const fetches = fetchMarks(content, grid);
   const wires = wireMarks(content, grid, { cards: cards.boxes, needs, fetchWires: fetches.wires });
-  const hasRail = art.request.x !== null;
   // A run leaves out the columns that it never uses.
   const isBesideRule = (art.cards?.rule?.x ?? 0) > art.busX;
   const left = isBesideRule && !content.producer && !content.consumer ? grid.left - 30 : 0;
   const right =
-    hasRail && content.controller === null && needs?.things.includes('calls') !== true
-      ? grid.right + density.pad + 12 * art.k
+    content.controller === null && (art.cards?.controller.x ?? 0) > grid.left
+      ? grid.right + density.pad + 16 * art.k
       : art.width;
   const usual = art.cards?.rule ?? null;
   const ruleBox =
@@ -102,18 +103,6 @@ export function partitionPicture(
       ...requestMarks(content.requests, art, (request) => routeOf(request, grid, cards.boxes)),
       ...(content.rule && ruleBox ? ruleMarks(content.rule, ruleBox, art) : []),
     );
-    if (needs?.things.includes('calls') === true)
-      marks.push(
-        label(
-          art,
-          {
-            key: 'calls',
-            ...ORIGIN,
-            control: { key: 'calls', box: art.cards.controller, isFree: true },
-          },
-          [],
-        ),
-      );
   }
   return {
     marks: byLayer([...marks, ...tagMarks(content, grid, needs)]),
@@ -149,7 +138,7 @@ export function partitionPicture(
 function backButton(name: string, { art, rows }: Grid): Mark {
   const { small } = art;
   const at = art.isRoomy
-    ? { x: 12, y: 30 }
+    ? { x: 16, y: 30 }
     : { x: art.rows.x - 6, y: (rows[0]?.box.y ?? 0) - art.ruler };
   const size = art.isRoomy ? art.title : small;
   const box = { x: 0, y: -0.75 * size, width: art.isRoomy ? 190 : 100, height: 1.5 * size };
@@ -176,7 +165,7 @@ function closeUpOf(content: Content, grid: Grid, ruleBox: Box | null): Picture['
   );
   const isCompared = rule !== null && rule.sign !== null && (isRejected || rule.verdict === '?');
   const truncated = grid.rows.filter(({ records }) =>
-    records.some(({ selection }) => selection === null),
+    records.some(({ state }) => state === 'truncated'),
   );
   const leader = truncated.length > 0 ? grid.rows.filter(({ crown }) => crown === 'leader') : [];
   return {

@@ -62,7 +62,7 @@ export interface ControlNeeds {
 }
 
 /** The side of a button, and the gap between two. */
-export const CONTROL = { side: 32, gap: 4 };
+export const CONTROL = { side: 32, gap: 6 };
 
 /** The wires come first, so that the keyboard is never far from a fault. */
 export const ORDER = {

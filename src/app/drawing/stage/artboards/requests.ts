@@ -14,7 +14,7 @@ import type { Artboard } from './artboards';
 import { copyMark } from './fetches';
 import { ORDER, targetOf } from './picture';
 import { rowOf, type Grid } from './rows';
-import { clientWire, stubY, type CardBoxes } from './wires';
+import { clientWire, type CardBoxes } from './wires';
 
 /** A request's way from inside its requester to inside its receiver. */
 export interface Route {
@@ -35,9 +35,8 @@ function reversed({ way, requester, receiver, size }: Route): Route {
 }
 
 export function routeOf(request: Request, grid: Grid, cards: CardBoxes): Route | null {
-  const { art, right } = grid;
+  const { art } = grid;
   const { requester, receiver, client, offset, card } = request;
-  const { rest, x } = art.request;
   const row = rowOf(grid, requester) ?? rowOf(grid, receiver);
   const small = tokenSize(art, request);
   if (client !== null && row !== undefined) {
@@ -59,25 +58,54 @@ export function routeOf(request: Request, grid: Grid, cards: CardBoxes): Route |
     };
   }
   if (cards.controller === undefined || ![requester, receiver].includes('controller')) return null;
-  const size = card === null ? small : { width: art.request.width, height: art.request.height };
-  const front = card === null ? { x: art.railX, y: rest.y } : rest;
-  const inside = { ...front, y: cards.controller.y + cards.controller.height / 2 };
-  if (row === undefined)
+  const size = card === null ? small : art.request;
+  const route = toController(row?.y, { request, size, box: cards.controller }, grid);
+  return requester === 'controller' ? reversed(route) : route;
+}
+
+/** From a broker's row at the height `y`, or without one from an operator. */
+function toController(
+  y: number | undefined,
+  { request, size, box }: { request: Request; size: Size; box: Box },
+  { art, right }: Grid,
+): Route {
+  const { rail, k } = art;
+  const half = size.width / 2;
+  const isToken = request.card === null;
+  if (rail === null) {
+    const level = y ?? box.y - size.height / 2 - 12;
+    const way = [
+      right - 30 * k,
+      right + half + (isToken ? 18 : 4),
+      box.x - half - (isToken ? 40 : 0),
+      box.x + box.width / 2,
+    ].map((x) => ({ x, y: level }));
+    if (y === undefined)
+      return {
+        way: [...way.slice(1, 3), { x: box.x + box.width / 2, y: box.y + size.height }],
+        requester: 1,
+        receiver: 1,
+        size,
+      };
+    return { way, requester: 1, receiver: 2, size };
+  }
+  const front = isToken ? { x: rail.x, y: rail.rest.y } : rail.rest;
+  const inside = { ...front, y: box.y + box.height / 2 };
+  if (y === undefined)
     return { way: [{ ...front, x: art.width }, front, inside], requester: 1, receiver: 1, size };
-  const y = stubY(row, art);
-  // A small artboard has one place for a card, and marks the wire instead.
-  const isOnWire = card === null || (x !== null && row.base >= art.request.height * 0.6);
-  const beside = { x: card === null ? (x ?? right + 5) : (x ?? art.railX), y };
+  // A card has room beside its own wire only if it rests beyond the rail. Otherwise the wire is marked instead.
+  const hasRoom = isToken || front.x > rail.x;
+  const lane = Math.max(front.x, rail.x);
+  const beside = { x: isToken ? right + 5 : lane, y };
   const way = [
-    { x: right - 30 * art.k, y },
+    { x: right - 30 * k, y },
     beside,
-    { x: x === null ? art.railX : front.x, y },
-    { x: x === null ? art.railX : front.x, y: rest.y },
+    { x: lane, y },
+    { x: lane, y: front.y },
     front,
     inside,
   ];
-  const route = { way, requester: isOnWire ? 1 : 4, receiver: 4, size };
-  return requester === 'controller' ? reversed(route) : route;
+  return { way, requester: hasRoom ? 1 : 4, receiver: 4, size };
 }
 
 /** Requests that would cover each other are drawn as the first of them, with a count of those that are like it. */
@@ -91,31 +119,30 @@ export function requestMarks(
     const route = routeFor(request);
     if (route === null) return [];
     const { way, size } = route;
-    const { key, at, isDelivered, isResponse, record, card, tone, isStuck, sign, epoch } = request;
+    const { key, at, isResponse, record, card, tone, isStuck, sign, epoch } = request;
+    const isInside = request.isDelivered || request.isLeftOut;
     const last = way.length - 1;
-    const stop = isDelivered ? (at === 'receiver' ? last : 0) : route[at];
+    const stop = isInside ? (at === 'receiver' ? last : 0) : route[at];
     const poseAt = (index: number) => ({
       x: way[index]?.x ?? 0,
       y: way[index]?.y ?? 0,
       stop: index,
     });
     const box = boxAt(poseAt(stop), size);
-    const host = isDelivered ? undefined : shown.find((other) => intersects(other.box, box));
+    const host = isInside ? undefined : shown.find((other) => intersects(other.box, box));
     if (host?.request.kind === request.kind) host.count += request.count;
-    if (host === undefined && !isDelivered) shown.push({ request, box, count: request.count });
+    if (host === undefined && !isInside) shown.push({ request, box, count: request.count });
     const placing = {
       ...poseAt(stop),
       way,
       opacity:
-        host === undefined &&
-        !request.isLeftOut &&
-        !(isDelivered && (record === null || stop === 0))
+        host === undefined && !request.isLeftOut && !(isInside && (record === null || stop === 0))
           ? 1
           : 0,
-      scale: isDelivered && card !== null ? 0.6 : 1,
+      scale: isInside && card !== null ? 0.6 : 1,
       enters: { ...poseAt(isResponse ? last : 0), scale: card === null ? 1 : 0.4 },
     };
-    const target = isDelivered
+    const target = isInside
       ? undefined
       : targetOf(request, size, { testId: 'request', order: ORDER.message, group: 'messages' });
     const look = { width: size.width, height: size.height, tone, isStuck, sign };

@@ -40,6 +40,11 @@ function densityOf({ densities }: Artboard, brokers: number): Density {
   return densities[brokers <= 3 ? 0 : brokers === 4 ? 1 : 2];
 }
 
+/** The artboard with the sizes that the rows of so many brokers have. */
+export function rowsArtboard(art: Artboard, brokers: number): Artboard {
+  return { ...art, ...densityOf(art, brokers).inRows };
+}
+
 export function controlsPlace(
   art: Artboard,
   brokers: number,
@@ -56,20 +61,23 @@ export function controlsPlace(
 /** The width that controls beside the status take from the track. */
 export const BESIDE = 2 * (CONTROL.side + CONTROL.gap);
 
-export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | null): Grid {
+export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | null): Grid {
   const { rows, window } = content;
+  const art = rowsArtboard(given, rows.length);
   const { k, cards } = art;
   const density = densityOf(art, rows.length);
   const { pad, tag, bar } = density;
   // Where the controller's card lies under the rows, a run without one has its room.
   const spare =
-    cards !== null && content.controller === null && art.request.x === null
+    cards !== null && content.controller === null && cards.controller.x < art.rows.x
       ? bottomOf(cards.controller) - pad
       : 0;
   const room = { ...art.rows, height: Math.max(art.rows.height, spare - art.rows.y) };
   const deposed = density.hasTwoLeaders ? rows.find(({ crown }) => crown === 'deposed') : undefined;
   const hasBars = (row: Row): boolean =>
-    bar > 0 && (row === deposed || (row.crown !== null && row.crown !== 'deposed'));
+    bar > 0 &&
+    row.state !== 'down' &&
+    (row === deposed || (row.crown !== null && row.crown !== 'deposed'));
   const main =
     rows.find(({ crown }) => crown === 'leader' || crown === 'absent') ??
     rows.find(({ inIsr }) => inIsr) ??
@@ -79,7 +87,7 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
     if (above === undefined) return 0;
     const hasTag =
       tag > 0 && (density.hasOneTag ? row === main : hasBars(row) || (row.inIsr && !above.inIsr));
-    if (hasTag) return tag + 5 * k + (above.inIsr && !row.inIsr ? pad : 0);
+    if (hasTag) return tag + density.gap + (above.inIsr && !row.inIsr ? pad : 0);
     return row.inIsr === above.inIsr ? density.gap : 2 * pad + 4 * k;
   });
   const extras = rows.map((row) =>
@@ -91,7 +99,7 @@ export function gridOf(content: Content, art: Artboard, needs: ControlNeeds | nu
   const taken = controls === 'beside' ? BESIDE : 0;
   const pitch = (art.track.width - taken) / window.slots;
   const height = Math.min(
-    art.track.width / art.track.slots - 8 * k,
+    (art.track.width - taken) / (art.track.slots - Number(taken > 0)) - 8 * k,
     54,
     Math.max(0.66 * base, Math.min(0.86 * base - 6 * k, 34)),
   );

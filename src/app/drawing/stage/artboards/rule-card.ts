@@ -6,7 +6,7 @@
  *                                     replica.lag.time.max.ms
  */
 import { series } from '#i18n/words';
-import type { Box } from '../../../ui/layout/geometry';
+import { clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import type { RuleCard } from '../content/content';
 import { card, label } from '../marks/brokers';
 import type { Mark } from '../marks/mark';
@@ -27,13 +27,17 @@ import { wrapped } from './wrap';
 
 const QUIET = { fill: 'ink2', weight: 500 } as const;
 /** The share of the width that the values have. */
-const VALUES = 0.48;
+const VALUES = 0.47;
 
 export function ruleMarks(rule: RuleCard, box: Box, art: Artboard): readonly Mark[] {
   const { k } = art;
   const { terms, lines, sign, setting, who, verdict, tone } = rule;
   const own = { ...box, x: 0, y: 0 };
-  const left = { ...own, x: 10 * k, width: (verdict === null ? 1 : VALUES) * box.width - 20 * k };
+  const left = {
+    ...own,
+    x: 10 * k,
+    width: (verdict === null ? 1 : VALUES) * box.width - 20 * k,
+  };
   const at = (part: string) => ({ key: `rule ${part}`, x: box.x, y: box.y });
   const values = terms.map((term) => `${term.label} ${term.text}`);
   const description = series(
@@ -61,7 +65,7 @@ export function ruleMarks(rule: RuleCard, box: Box, art: Artboard): readonly Mar
 }
 
 function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Artboard): Shape[] {
-  const pitch = room.width / terms.length;
+  const pitch = Math.min(room.width / terms.length, (sign === null ? 7 : 12) * small);
   const hasChips = terms.length > 3 && pitch < 4.4 * small;
   const labels = terms.map(({ label: words }) =>
     hasChips ? [''] : wrapped(words, { room: pitch - 2, size: small, weight: 500 }),
@@ -77,7 +81,7 @@ function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Ar
   );
   const top = y + large / 2 + 5 * k;
   return terms.flatMap((term, place) => {
-    const x = room.x + (place + 0.5) * pitch;
+    const x = rightOf(room) - (terms.length - place - 0.5) * pitch;
     return [
       ...(term.isEpoch
         ? hexagon(Number(term.text), { x, y }, large * 0.6)
@@ -100,13 +104,12 @@ function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Ar
 }
 
 /** As many lines as fit, or one in several. */
-function lineShapes({ lines }: RuleCard, room: Box, { k, small, body }: Artboard): Shape[] {
-  const size =
-    lines.length === 1
-      ? body + k
-      : lines.length > 3 || lines.some((line) => widthOf(line.text, body) > room.width - 2 * body)
-        ? small
-        : body;
+function lineShapes(
+  { lines, verdict }: RuleCard,
+  room: Box,
+  { k, small, body }: Artboard,
+): Shape[] {
+  const size = lines.length <= (verdict === null ? 3 : 1) ? body : small;
   const pitch = 1.36 * size;
   const most = Math.floor((room.height - 6 * k) / pitch);
   const x = room.x + 6 * k;
@@ -140,19 +143,16 @@ function lineShapes({ lines }: RuleCard, room: Box, { k, small, body }: Artboard
 function verdictShapes(
   { who, verdict, setting, tone }: RuleCard & { verdict: string },
   box: Box,
-  { k, small, title }: Artboard,
+  { k, small }: Artboard,
 ): Shape[] {
-  const x = VALUES * box.width + 28 * k;
+  const x = VALUES * box.width + 32 * k;
   const room = box.width - x - 8 * k;
   const mono = /^[A-Z_]+$/.test(verdict);
   const looks: (Pick<Text, 'size' | 'weight' | 'mono' | 'fill'> & { words: string })[] = [
     { ...QUIET, words: who, size: small },
     {
       words: verdict,
-      size: Math.min(
-        title + (mono ? -k : k),
-        Math.max(small + 1, room / Math.min(15.5, Math.max(13, widthOf(verdict, 1) + 0.1))),
-      ),
+      size: clamp(box.width / (mono ? 36 : 32), { min: small + 1, max: 25 * k }),
       weight: 700,
       mono,
       fill: inkOf(tone, 'ink'),
@@ -164,7 +164,7 @@ function verdictShapes(
   );
   let y = (box.height - lines.reduce((sum, { look }) => sum + 1.2 * look.size, 0)) / 2;
   return [
-    glyph('arrow', { x: x - 20 * k, y: box.height / 2 }, 24 * k, { stroke: inkOf(tone, 'ink3') }),
+    glyph('arrow', { x: x - 24 * k, y: box.height / 2 }, 24 * k, { stroke: inkOf(tone, 'ink3') }),
     ...lines.map(({ line, look }) => {
       y += 1.2 * look.size;
       return text(line, { x, y: y - 0.6 * look.size }, look.size, { ...look, room });

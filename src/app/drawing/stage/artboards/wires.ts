@@ -3,16 +3,25 @@ import { linkControlId } from '#core/control';
 import type { EndPoint } from '#core/ids';
 import type { CardName } from '#worker/protocol/index';
 import { bottomOf, rightOf, square, type Box, type Point } from '../../../ui/layout/geometry';
-import type { Content, Link } from '../content/content';
+import type { Content, Link, Request } from '../content/content';
 import type { Mark } from '../marks/mark';
-import { heartbeat, innerWire, oneWay, port, session, SIGNS, wire } from '../marks/network';
+import {
+  arrowhead,
+  heartbeat,
+  innerWire,
+  oneWay,
+  port,
+  session,
+  SIGNS,
+  wire,
+} from '../marks/network';
 import { ORIGIN } from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { ORDER, targetOf, type ControlNeeds } from './picture';
 import { rowOf, type Grid, type PlacedRow } from './rows';
 
 export type CardBoxes = Readonly<Partial<Record<CardName, Box>>>;
-/** The radius with which a broker's wire bends into the rail that leads to the controller. */
+/** The radius with which a broker's wire bends into the rail. */
 const BEND = 14;
 type Client = 'producer' | 'consumer';
 
@@ -52,31 +61,8 @@ export function clientWire(
   return [start, start, { x: busX, y: level }, ...end];
 }
 
-/** The y of a row's wire to the controller. The last one stays above a request that rests in front of the controller. */
-export function stubY({ y, box }: PlacedRow, { request, k }: Artboard): number {
-  return request.x === null
-    ? y
-    : Math.max(box.y + 4 * k, Math.min(y, request.rest.y - request.height / 2 - 14 * k));
-}
-
 function signRadius({ art, rows }: Grid): number {
   return Math.min(Math.max(9, 13 * art.k), (rows[0]?.base ?? 0) / 2 + 1);
-}
-
-/**
- * The x of the lane in which a follower's wire passes the other rows. The wire of a nearer row lies further in.
- * More than three wires share two lanes, of which the outer has the faulty ones.
- */
-export function laneX(
-  follower: PlacedRow,
-  source: PlacedRow,
-  { art, left, rows }: Grid,
-  isOpen: boolean,
-): number {
-  const { laneX: x, laneWidth } = art.gutter;
-  if (rows.length > 4) return left + x + (isOpen ? 0 : 0.6 * laneWidth);
-  const distance = Math.abs(rows.indexOf(follower) - rows.indexOf(source));
-  return left + x + (laneWidth * (distance - 1)) / Math.max(1.4, rows.length - 2);
 }
 
 interface Laid {
@@ -86,13 +72,11 @@ interface Laid {
   readonly angle: number;
 }
 
-/** Whether a request with a card is on its way between a broker and the controller. */
-function isBusy({ broker, peer }: Link, { requests }: Content): boolean {
-  return (
-    peer === 'controller' &&
-    requests.some(
-      ({ card, requester, receiver }) => card !== null && [requester, receiver].includes(broker),
-    )
+/** The request with a card that is on its way between a broker and the controller. */
+function requestOn({ broker, peer }: Link, { requests }: Content): Request | undefined {
+  return requests.find(
+    ({ card, requester, receiver }) =>
+      peer === 'controller' && card !== null && [requester, receiver].includes(broker),
   );
 }
 
@@ -102,12 +86,20 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
   const row = rowOf(grid, broker);
   if (row === undefined) return null;
   if (peer === 'controller') {
-    const y = stubY(row, art);
-    const corner = { x: art.railX, y };
-    const sign = { x: art.railX - (art.isRoomy ? BEND + 8 : 0), y };
-    const isTraced = isBusy(link, content) && link.state === 'open';
-    const end = (isTraced ? cards.controller?.y : undefined) ?? y + 2 * BEND * art.k;
-    return { wires: [[{ x: right, y }, corner, { ...corner, y: end }]], sign, angle: 180 };
+    const { y } = row;
+    const { x = right, y: top = y } = cards.controller ?? {};
+    if (art.rail === null) {
+      const wires = [[right, x].map((end) => ({ x: end, y }))];
+      // The sign stands before a request that it stops.
+      const request = requestOn(link, content);
+      const isAtBroker = request?.isStuck === true && request[request.at] === 'controller';
+      return { wires, sign: { x: isAtBroker ? right + 27 : x - 20, y }, angle: 180 };
+    }
+    // Each wire joins the rail. That of a request is drawn all the way, to show whose request it is.
+    const corner = { x: art.rail.x, y };
+    const isTraced = requestOn(link, content) !== undefined && link.state === 'open';
+    const end = { ...corner, y: isTraced ? top : y + 2 * BEND * art.k };
+    return { wires: [[{ x: right, y }, corner, end]], sign: corner, angle: 180 };
   }
   if (peer === 'client') {
     const roles = (['producer', 'consumer'] as const).filter(
@@ -129,17 +121,11 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
   if (isFetched) return { wires: [], sign: { x: left + art.gutter.signX, y: row.y }, angle: 180 };
   // Two brokers that do not fetch from each other have a wire only while their link has a fault.
   const side = Math.sign(other.y - row.y);
-  const x = left + art.gutter.laneX + art.gutter.laneWidth;
-  const lane = [row.y, other.y].map((y) => ({ x, y }));
-  // A broker that fetches already has a sign at the end of its track.
-  if (content.links.some((each) => each.isFetched && each.broker === broker))
-    return {
-      wires: [lane],
-      sign: { x, y: side > 0 ? bottomOf(row.box) : row.box.y },
-      angle: side > 0 ? 270 : 90,
-    };
-  const sign = { x: left + art.gutter.signX, y: row.y };
-  return { wires: [[sign, ...lane]], sign, angle: 180 };
+  const x = left + art.gutter.signX;
+  const edgeOf = ({ box }: PlacedRow, toward: number) => (toward > 0 ? bottomOf(box) : box.y);
+  const sign = { x, y: edgeOf(row, side) };
+  const end = { x, y: edgeOf(other, -side) + side * Math.min(16 * art.k, other.base / 5) };
+  return { wires: [[sign, end]], sign, angle: side > 0 ? 270 : 90 };
 }
 
 export function linkSign(
@@ -193,11 +179,9 @@ export function wireMarks(
   const signs = new Map<string, Point>();
   const marks: Mark[] = [];
   const [first] = rows;
-  if (cards.controller && first) {
-    const points = [stubY(first, art) + BEND * art.k, cards.controller.y].map((y) => ({
-      x: art.railX,
-      y,
-    }));
+  const { rail } = art;
+  if (cards.controller && first && rail) {
+    const points = [first.y + BEND * art.k, cards.controller.y].map((y) => ({ x: rail.x, y }));
     marks.push(
       wire(
         art,
@@ -211,7 +195,19 @@ export function wireMarks(
     const laid = layOut(link, content, grid, cards);
     if (laid === null) continue;
     const key = linkControlId(broker, peer);
-    const busy = isBusy(link, content) ? 'ink' : undefined;
+    const request = requestOn(link, content);
+    const busy = request === undefined || isIdle ? undefined : 'ink2';
+    if (request !== undefined && busy !== undefined && state === 'open' && rail === null) {
+      const isInbound = (request.requester === broker) !== request.isResponse;
+      const x = isInbound ? (cards.controller?.x ?? 0) - 5 : grid.right + 5;
+      marks.push(
+        arrowhead(
+          art,
+          { key: `${key} direction ${isInbound}`, x, y: laid.sign.y },
+          { angle: isInbound ? 0 : 180, colour: busy },
+        ),
+      );
+    }
     for (const [at, points] of laid.wires.entries()) {
       marks.push(
         (typeof peer === 'number' || busy !== undefined ? innerWire : wire)(

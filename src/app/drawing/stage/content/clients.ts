@@ -6,6 +6,7 @@ import { isMissing, storedValuesOf } from '#core/produce-requests';
 import { brokerOf, type TrackedProduce } from '#core/view';
 import { series } from '#i18n/words';
 import t from '#texts/cards';
+import stage from '#texts/stage';
 import type { FrameData } from '#worker/protocol/index';
 import { isIntroduced } from './attention';
 import type { CardLine, ListCard, Words } from './content';
@@ -64,6 +65,11 @@ function isAnswered({ view }: FrameData, value: RecordValue): boolean {
   );
 }
 
+function isCommitted({ view }: FrameData, value: RecordValue): boolean {
+  const { log, highWatermark = 0 } = brokerOf(view, view.partition.leader) ?? {};
+  return log?.records.some((each) => each.value === value && each.offset < highWatermark) === true;
+}
+
 function recordOutcome(frame: FrameData, { state, offset, value }: ProducedRecordView): Words {
   // With acks=0, the callback reports success without any response.
   const isSentOnly = offset === -1;
@@ -74,6 +80,8 @@ function recordOutcome(frame: FrameData, { state, offset, value }: ProducedRecor
     return { text: isIntroduced(frame, 'isr') ? t().waitingForIsr : t().waiting, tone: 'warn' };
   if (state === 'sending' && isAnswered(frame, value))
     return { text: t().ackOnItsWay, tone: 'plain' };
+  if (state === 'sending' && isCommitted(frame, value))
+    return { text: stage().committed, tone: 'plain' };
   const tones = {
     failed: 'bad',
     retrying: 'warn',

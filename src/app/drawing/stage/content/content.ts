@@ -82,7 +82,7 @@ export interface RecordLook {
   readonly value: string;
   /** The leader epoch that gives the record its colour; null before a leader has appended it. */
   readonly epoch: LeaderEpoch | null;
-  readonly state: 'committed' | 'uncommitted' | 'lost' | 'deleted';
+  readonly state: 'committed' | 'uncommitted' | 'lost' | 'truncated' | 'deleted';
 }
 
 export interface StoredRecord extends RecordLook, Selectable {
@@ -194,8 +194,6 @@ export interface Fetch extends Traveller {
   readonly offset: Offset;
   /** What a response without records says, such as ✗. Null for a request. */
   readonly sign: string | null;
-  /** Whether its wire is drawn as far as the follower's slot while it is at the leader. */
-  readonly isTraced: boolean;
 }
 
 export interface Request extends Traveller {

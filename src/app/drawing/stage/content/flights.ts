@@ -45,14 +45,18 @@ export function flightsOf(
   };
 }
 
-function isShown({ message, state }: Flight, frame: FrameData): boolean {
+/** Whether a message waits behind a fault. One on a link that the user holds is not stranded, because the user can release it. */
+function isStranded({ message, state }: Flight, view: FrameView): boolean {
+  return state === 'held' && linkOf(view, message.from, message.to)?.state !== 'held';
+}
+
+function isShown(flight: Flight, frame: FrameData): boolean {
+  const { message, state } = flight;
   const { view, staging } = frame;
   const requester = brokerOf(view, Number(endsOf(message).requester));
-  // A message that says nothing is drawn at rest only on a link that the user holds, who can release it.
-  const isStranded = state === 'held' && linkOf(view, message.from, message.to)?.state !== 'held';
   if (isFetch(message)) {
     if (
-      isStranded &&
+      isStranded(flight, view) &&
       isResponse(message) &&
       message.records.length === 0 &&
       errorIn(message) === null
@@ -65,7 +69,9 @@ function isShown({ message, state }: Flight, frame: FrameData): boolean {
   const isAside =
     highlight === 'heartbeats' ||
     (highlight === 'metadata' && !isAbout(frame, 'metadata', 'controller'));
-  if (isAside && (isStranded || (state === 'held' && staging.use === 'lesson'))) return false;
+  const isFree = staging.use === 'free play';
+  if (isFree && highlight === 'metadata' && isStranded(flight, view)) return false;
+  if (isAside && (isStranded(flight, view) || (state === 'held' && !isFree))) return false;
   const isOfController = message.from === 'controller' || message.to === 'controller';
   // The outcome of a Try it leaves out the controller's messages, unless it is about them.
   return !(
@@ -165,7 +171,6 @@ function fetchOf(flight: Flight, frame: FrameData): Fetch {
     ...traveller,
     offset: fetchOffsetOf(flight, frame.view),
     sign: isRejected ? '✗' : traveller.isResponse ? answer : null,
-    isTraced: flight.state !== 'waiting' || (frame.subject.isNamed && isAbout(frame, 'fetch')),
   };
 }
 
@@ -190,15 +195,17 @@ function requestOf(flight: Flight, frame: FrameData, isStop: boolean): Request {
     summary.says === 'appended' ? summary.offset : message.kind === 'Produce' ? logEnd : null;
   const isRejected = tone === 'bad' && flight.state !== 'lost';
   const isRoutine =
-    !traveller.isStuck && !isRejected && !isAbout(frame, highlight) && highlight !== 'metadata';
+    (!traveller.isStuck || isStranded(flight, view)) &&
+    !isRejected &&
+    !isAbout(frame, highlight) &&
+    highlight !== 'metadata';
   // A consumer's fetch waits inside the broker. A metadata update stays in view, so that a user can hold it.
-  const isInside =
+  const isLeftOut =
     isRoutine &&
     (flight.state === 'waiting' ? isOfClient : isStop && frame.subject.isNamed && !hasCard);
   return {
     ...traveller,
-    isDelivered: traveller.isDelivered || isInside,
-    isLeftOut: isInside && !traveller.isDelivered,
+    isLeftOut: isLeftOut && !traveller.isDelivered,
     kind: requestKindOf(message),
     count,
     client: isOfClient ? (isProducers === true ? 'producer' : 'consumer') : null,

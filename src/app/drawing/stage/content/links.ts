@@ -94,6 +94,7 @@ function linkBetween(
   const silence = isOfSession
     ? silencesOf(view).find(({ brokerId }) => brokerId === broker)
     : undefined;
+  const hasExpired = isOfSession && expiredIn(frame) === broker;
   const isIdle = ends.some((end) => stateOf(view, end) !== 'running');
   const [one, other] = [nodeNamed(broker), nodeNamed(peer)];
   const toBrokers = faults.filter((each) => each.owner === broker && typeof each.peer === 'number');
@@ -108,11 +109,13 @@ function linkBetween(
         ? fault.from
         : null,
     isIdle,
-    silence: silence === undefined ? null : silence.elapsedMs / silence.limitMs,
+    silence: silence ? silence.elapsedMs / silence.limitMs : hasExpired ? 1 : null,
     showsHeartbeat:
       isOfSession &&
       !isIdle &&
       silence === undefined &&
+      expiredIn(frame) === undefined &&
+      frame.staging.use !== 'free play' &&
       isAbout(frame, 'heartbeats') &&
       frame.subject.isNamed,
     isolated: shared === null ? undefined : isolatedAt(view, broker, faults),
@@ -125,6 +128,15 @@ function linkBetween(
         : []),
     ]),
   };
+}
+
+/** The broker whose expired session the rule card is about. */
+function expiredIn({ rule }: FrameData): BrokerId | undefined {
+  return rule.checks.flatMap((check) =>
+    'left' in check && check.isMet && check.left.name === 'ms without heartbeat'
+      ? [check.left.broker]
+      : [],
+  )[0];
 }
 
 /** The broker, if one command can restore all its links, and it is the end that all of those faults cut off. */

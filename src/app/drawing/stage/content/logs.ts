@@ -103,7 +103,7 @@ export function recordsOf(
 }
 
 const STATES = {
-  justTruncated: 'lost',
+  justTruncated: 'truncated',
   lost: 'lost',
   deleted: 'deleted',
   belowHighWatermark: 'committed',

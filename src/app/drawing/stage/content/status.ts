@@ -96,5 +96,6 @@ function changeOf({ view, cluster }: FrameData, { brokerId }: Broker): Words | n
   if (state !== 'cut')
     return { text: state === 'held' ? t().heldLink : t().slowLink, tone: 'warn' };
   if (typeof peer === 'number') return { text: t().noLinkTo(peer), tone: 'bad' };
-  return { text: peer === 'client' ? t().noClients : t().noController, tone: 'bad' };
+  if (peer === 'client') return { text: t().noClients, tone: 'bad' };
+  return { text: fault.oneWay && to === brokerId ? t().noMetadata : t().noHeartbeats, tone: 'bad' };
 }

@@ -49,6 +49,16 @@ function recordShapes(
   ];
 }
 
+function lostShapes(props: RecordProps, scale: Scale): Shape[] {
+  const dash = `${5 * scale.k} ${6 * scale.k}`;
+  return recordShapes(
+    props,
+    scale,
+    { fill: 'bad-bg', fillOpacity: 1, stroke: 'bad-mark', dash },
+    'bad',
+  );
+}
+
 const SAMPLE = { value: 'a', epoch: 0, width: 34, height: 34 };
 
 export const RECORDS = {
@@ -56,13 +66,9 @@ export const RECORDS = {
     'committed',
     'records',
     (props, scale) => {
-      const colour = props.isFaint === true ? 'ink2' : epochColour(props.epoch);
-      return recordShapes(
-        props,
-        scale,
-        { fill: colour, fillOpacity: 1, stroke: colour },
-        'on-epoch',
-      );
+      const [colour, ink] =
+        props.isFaint === true ? ['wire', 'ink'] : [epochColour(props.epoch), 'on-epoch'];
+      return recordShapes(props, scale, { fill: colour, fillOpacity: 1, stroke: colour }, ink);
     },
     SAMPLE,
   ),
@@ -75,21 +81,17 @@ export const RECORDS = {
     },
     SAMPLE,
   ),
-  lost: explainedMark<RecordProps>(
-    'lost',
+  lost: explainedMark<RecordProps>('lost', 'records', lostShapes, SAMPLE),
+  truncated: explainedMark<RecordProps>(
+    'truncated',
     'records',
-    (props, scale) =>
-      recordShapes(
-        props,
-        scale,
-        {
-          fill: 'bad-bg',
-          fillOpacity: 1,
-          stroke: 'bad-mark',
-          dash: `${5 * scale.k} ${6 * scale.k}`,
-        },
-        'bad',
+    (props, scale) => [
+      ...lostShapes(props, scale),
+      line(
+        [-0.55, 0.55].map((side) => ({ x: side * props.width, y: -side * props.height })),
+        { stroke: 'bad-mark', strokeWidth: 2.5 * scale.k },
       ),
+    ],
     SAMPLE,
   ),
   deleted: explainedMark<RecordProps>(
@@ -115,7 +117,7 @@ export const track = plainMark<{ box: Box; dots: readonly number[]; isDown: bool
       fillOpacity: isDown ? 0.4 : 1,
     }),
     line(
-      [dots[0] ?? 0, (dots.at(-1) ?? 0) + 1].map((x) => ({ x, y: 0 })),
+      dots.map((x, at) => ({ x: x + Math.sign(at), y: 0 })),
       { stroke: 'socket', strokeWidth: 6 * k, dash: `0 ${(dots[1] ?? 0) - (dots[0] ?? 0)}` },
     ),
   ],
@@ -159,18 +161,6 @@ export const sequence = explainedMark<number>(
   0,
 );
 
-export const truncated = explainedMark<Size>(
-  'truncated',
-  'labels',
-  ({ width, height }, { k }) => [
-    line(
-      [-1, 1].map((side) => ({ x: side * 0.55 * width, y: -side * 0.55 * height })),
-      { stroke: 'bad-mark', strokeWidth: 2.5 * k },
-    ),
-  ],
-  SAMPLE,
-);
-
 export const unflushed = explainedMark<Size>(
   'unflushed',
   'labels',
@@ -185,7 +175,7 @@ export const unflushed = explainedMark<Size>(
 );
 
 interface BarProps {
-  /** The left end of the bar's track, its length, and how much of that is filled; null without any fetch. */
+  /** The left end of the bar, the length of the leader's log, and how much of that is filled; null without any fetch. */
   readonly x: number;
   readonly length: number;
   readonly filled: number | null;
@@ -201,7 +191,7 @@ function barMark(
     name,
     'tracks',
     ({ x, length, filled, height }) => {
-      const box = { x, y: -height / 2, width: length, height };
+      const box = { x, y: -height / 2, width: Math.max(height, length), height };
       return [
         rect(box, height / 2, { fill: 'well' }),
         rect({ ...box, width: filled === null ? 0 : Math.max(height, filled) }, height / 2, paint),
