@@ -117,8 +117,8 @@ export function headMarks(
       ? [
           pausedSign(
             art,
-            at('paused', { x: middle.x + radius * 0.95, y: middle.y + radius * 0.75 }),
-            radius * 0.48,
+            at('paused', { x: middle.x + radius * 0.72, y: middle.y + radius * 0.78 }),
+            radius * 0.45,
           ),
         ]
       : []),

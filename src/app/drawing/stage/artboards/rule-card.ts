@@ -109,12 +109,14 @@ function lineShapes(
   room: Box,
   { k, small, body }: Artboard,
 ): Shape[] {
-  const size = lines.length <= (verdict === null ? 3 : 1) ? body : small;
+  const size =
+    lines.length === 1 ? body + 2 * k : lines.length <= 3 && verdict === null ? body : small;
   const pitch = 1.36 * size;
   const most = Math.floor((room.height - 6 * k) / pitch);
   const x = room.x + 6 * k;
   const indent = lines.some(({ broker }) => broker !== undefined) ? 1.8 * size : 0;
   const width = room.width - indent;
+  const middle = room.x + room.width / 2;
   const isCentred = lines.length === 1 && indent === 0;
   const rows = lines
     .flatMap((line) =>
@@ -131,7 +133,7 @@ function lineShapes(
       ...(broker !== undefined && isFirst
         ? chip(broker, { x: x + 0.62 * size, y }, 0.62 * size)
         : []),
-      text(words, { x: isCentred ? room.x + room.width / 2 : x + indent, y }, size, {
+      text(words, { x: isCentred ? middle : x + indent, y }, size, {
         fill: inkOf(tone, 'ink'),
         room: width,
         anchor: isCentred ? 'middle' : 'start',

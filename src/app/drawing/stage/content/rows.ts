@@ -78,7 +78,7 @@ function outlineOf(
   { broker, status }: Pick<Head, 'broker' | 'status'>,
   [highlight]: readonly Highlight[],
 ): Head['outline'] {
-  const { view, subject } = frame;
+  const { view, subject, event, staging } = frame;
   const isPending = pendingChanges(view).some(
     ({ brokerId, change }) => brokerId === broker && change !== 'removed',
   );
@@ -89,6 +89,13 @@ function outlineOf(
   const isNews = highlight !== undefined && decidedAt !== null && frame.asked === undefined;
   const isOfRequest = isNews && ['produce', 'fetch', 'read'].includes(highlight);
   if (isOfRequest && verdict.kind === 'rejects' && decider === broker) return 'bad';
+  if (
+    subject.isNamed &&
+    staging.use === 'free play' &&
+    event.type === 'NodeChanged' &&
+    event.node === broker
+  )
+    return status.tone;
   if (!isSubject) return null;
   // Of several brokers, only those that join or leave the ISR stand out, or else those with news.
   if (isNews && 'brokers' in verdict && verdict.kind !== 'assigns' && subject.brokers.length > 1) {
