@@ -104,8 +104,8 @@ const wide: Artboard = {
   gutter: { signX: 619, lanes: [640, 649], epochX: 673 },
   densities: [
     { bar: 28, gap: 12, pad: 12, tag: 30, hasTwoLeaders: true },
-    { bar: 25, gap: 10, pad: 10, tag: 28, hasTwoLeaders: true, inRows: WIDE_LOW_ROWS },
-    { bar: 20, gap: 8, pad: 8, tag: 25, inRows: WIDE_LOW_ROWS },
+    { bar: 26, gap: 10, pad: 10, tag: 28, hasTwoLeaders: true, inRows: WIDE_LOW_ROWS },
+    { bar: 22, gap: 8, pad: 8, tag: 25, inRows: WIDE_LOW_ROWS },
   ],
   busX: 224,
   rail: null,

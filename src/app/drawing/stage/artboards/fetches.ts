@@ -123,7 +123,7 @@ export function fetchMarks(
           ]
         : []),
       ...(fetch && link.state === 'open' && !link.isIdle
-        ? [directionOf(fetch, { way, start, colour }, grid)]
+        ? [directionOf(fetch, { way, start, source, colour }, art)]
         : []),
       ...own.flatMap((each, place) => {
         const together = waitingWith(each, content, grid);
@@ -149,27 +149,24 @@ function waitingWith(fetch: Fetch, { fetches }: Content, grid: Grid): readonly F
   );
 }
 
-/** A request's arrow points along the lane towards the leader, and a response's into the follower's slot. */
+/** A request's arrow points at the row that it goes to, and a response's into the follower's slot. */
 function directionOf(
   { requester, isResponse }: Fetch,
-  { way, start, colour }: { way: Way; start: Point; colour: string | undefined },
-  { art, rows }: Grid,
+  given: { way: Way; start: Point; source: PlacedRow; colour: string | undefined },
+  art: Artboard,
 ): Mark {
-  const [, lane, turn] = way;
+  const {
+    way: [, lane, turn],
+    start,
+    source: { box },
+    colour = 'ink3',
+  } = given;
   const key = `direction ${requester} ${isResponse}`;
   if (isResponse)
-    return arrowhead(
-      art,
-      { key, x: start.x + 5 * art.k, y: start.y },
-      { angle: 180, colour: colour ?? 'ink3' },
-    );
-  const up = Math.sign(turn.y - lane.y);
-  const rise = Math.min(Math.abs(turn.y - lane.y) / 2, (rows[0]?.base ?? 0) * 0.36);
-  return arrowhead(
-    art,
-    { key, x: lane.x, y: lane.y + up * rise },
-    { angle: 90 * up, colour: 'ink3' },
-  );
+    return arrowhead(art, { key, x: start.x + 5 * art.k, y: start.y }, { angle: 180, colour });
+  const isUp = turn.y < lane.y;
+  const y = isUp ? bottomOf(box) + 5 * art.k : box.y - 5 * art.k;
+  return arrowhead(art, { key, x: lane.x, y }, { angle: isUp ? -90 : 90, colour });
 }
 
 function carrierMarks(
@@ -188,7 +185,7 @@ function carrierMarks(
   const edge = Math.min(source.base / 2, source.base >= 88 * k ? Infinity : small);
   const low = Math.min(
     small + 9 * k,
-    stop < 3 ? slot.height - 2 : hasBar ? density.bar - (density.bar > small + 6 ? 3 : 1) : edge,
+    stop < 3 ? slot.height - 2 : hasBar ? density.bar - (density.bar > small + 6 ? 4 : 1) : edge,
   );
   const look = {
     sign: record === null ? fetch.sign : '',

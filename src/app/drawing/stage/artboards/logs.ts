@@ -92,7 +92,9 @@ export function logMarks(
   if (row.next > window.first + window.slots) marks.push(more('later', end + 6 * k, 0));
   if (row.note !== null)
     marks.push(
-      label(art, at('note', { x: start + 12 * k, y }), [text(row.note, ORIGIN, small, QUIET)]),
+      label(art, at('note', { x: grid.edgeX(row.next) + 12 * k, y }), [
+        text(row.note, ORIGIN, small, QUIET),
+      ]),
     );
   if (row.epoch !== null)
     marks.push(
@@ -161,11 +163,7 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
         { x: 0, y: -height / 2, width: end - start, height },
         { testId: `progress-${follower}`, order: ORDER.watermark },
       );
-      const isUnfetched =
-        to === null &&
-        row.crown !== 'absent' &&
-        density.bar >= small + 2 &&
-        !docked.includes(follower);
+      const isUnfetched = to === null && density.bar >= small + 2 && !docked.includes(follower);
       return [
         BARS[state](
           art,
@@ -208,7 +206,7 @@ export function tagMarks(
       ? []
       : tagged.map((row, at) => {
           const hasControl = at === 0 && isFree;
-          const words = isFree ? 'ISR' : isr.text;
+          const words = at > 0 ? t().alsoInIsr : isFree ? 'ISR' : isr.text;
           const width = tagWidth(words, art);
           const size = { width, height };
           const control = hasControl
@@ -230,7 +228,7 @@ export function tagMarks(
             },
             {
               text: words,
-              tone: isr.tone,
+              tone: at > 0 ? isr.enclosure : isr.tone,
               look: 'solid',
               height,
               ...(hasControl && { height: CONTROL.side - 2, tail: CONTROL.side }),
@@ -248,7 +246,7 @@ export function tagMarks(
 function watermarkMarks(
   row: PlacedRow,
   grid: Grid,
-  { window, rows }: Content,
+  { window }: Content,
   leastX: number,
 ): readonly Mark[] {
   const { art, density } = grid;
@@ -257,7 +255,7 @@ function watermarkMarks(
   const x = grid.edgeX(own.offset);
   const side = own.offset < window.first ? -1 : own.offset > window.first + window.slots ? 1 : 0;
   const isStale = role === 'deposed';
-  if (own.flag === null || (isStale && row.barYs.size === 0 && rows.length > 1))
+  if (own.flag === null || (isStale && row !== grid.deposed))
     return side === 0 && own.offset < row.next
       ? [tick(art, { key: `tick ${broker}`, x, y: row.y }, grid.record.height + 6 * art.k)]
       : [];

@@ -77,7 +77,7 @@ function toController(
     const way = [
       right - 30 * k,
       right + half + (isToken ? 18 : 4),
-      box.x - half - (isToken ? 40 : 0),
+      box.x - half - (isToken ? 40 : 7),
       box.x + box.width / 2,
     ].map((x) => ({ x, y: level }));
     if (y === undefined)
@@ -176,8 +176,11 @@ export function requestMarks(
           art,
           {
             key: `${request.key} count`,
-            x: Math.min(box.x + box.width - (request.card ? 16 : 2), art.width - 1.4 * art.small),
-            y: box.y - art.small * 0.4,
+            x: Math.min(
+              box.x + box.width - (request.card ? 16 : box.width / 2),
+              art.width - 1.4 * art.small,
+            ),
+            y: box.y - art.small * (request.card ? 0.4 : 0.75),
           },
           number,
         )

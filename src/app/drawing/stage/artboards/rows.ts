@@ -24,6 +24,8 @@ export interface Grid {
   readonly art: Artboard;
   readonly density: Density;
   readonly rows: readonly PlacedRow[];
+  /** The deposed leader that has room for its flag and its bars. */
+  readonly deposed: PlacedRow | undefined;
   readonly enclosures: readonly Enclosure[];
   readonly left: number;
   readonly right: number;
@@ -74,10 +76,11 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
       : 0;
   const room = { ...art.rows, height: Math.max(art.rows.height, spare - art.rows.y) };
   const deposed = density.hasTwoLeaders ? rows.find(({ crown }) => crown === 'deposed') : undefined;
-  const hasBars = (row: Row): boolean =>
-    bar > 0 &&
-    row.state !== 'down' &&
-    (row === deposed || (row.crown !== null && row.crown !== 'deposed'));
+  const leads = (row: Row): boolean =>
+    row.crown === 'deposed'
+      ? row === deposed
+      : row.crown === 'leader' || Boolean(row.watermark?.flag);
+  const linesOf = (row: Row) => (bar > 0 && leads(row) ? row.followers : []);
   const main =
     rows.find(({ crown }) => crown === 'leader' || crown === 'absent') ??
     rows.find(({ inIsr }) => inIsr) ??
@@ -86,13 +89,11 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     const above = rows[at - 1];
     if (above === undefined) return 0;
     const hasTag =
-      tag > 0 && (density.hasOneTag ? row === main : hasBars(row) || (row.inIsr && !above.inIsr));
+      tag > 0 && (density.hasOneTag ? row === main : leads(row) || (row.inIsr && !above.inIsr));
     if (hasTag) return tag + density.gap + (above.inIsr && !row.inIsr ? pad : 0);
     return row.inIsr === above.inIsr ? density.gap : 2 * pad + 4 * k;
   });
-  const extras = rows.map((row) =>
-    hasBars(row) && rows.length > 1 ? (rows.length - 1) * bar + 6 * k : 0,
-  );
+  const extras = rows.map(linesOf).map(({ length }) => (length > 0 ? length * bar + 6 * k : 0));
   const fixed = sum(gaps) + sum(extras);
   const base = Math.min(art.tallestRow, (room.height - fixed) / rows.length);
   const controls = controlsPlace(art, rows.length, needs);
@@ -109,11 +110,9 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     const box = { ...room, y: top + (gaps[at] ?? 0), height: base + (extras[at] ?? 0) };
     top = bottomOf(box);
     const y = box.y + base / 2;
-    const firstBar = (y + height / 2 + 5 * k + top - (rows.length - 1) * bar) / 2;
-    const others = hasBars(row) ? rows.filter((other) => other !== row) : [];
-    const barYs = new Map(
-      others.map(({ broker }, place) => [broker, firstBar + (place + 0.5) * bar]),
-    );
+    const lines = linesOf(row);
+    const firstBar = (y + height / 2 + 5 * k + top - lines.length * bar) / 2;
+    const barYs = new Map(lines.map((broker, place) => [broker, firstBar + (place + 0.5) * bar]));
     return { ...row, box, y, base, barYs, isMain: row === main, tagY: box.y - tag / 2 - k };
   });
   const x = room.x + art.track.x + taken;
@@ -122,7 +121,8 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     art,
     density,
     rows: placed,
-    enclosures: enclosuresOf(placed, pad, k, content.isr?.tone ?? 'ok'),
+    deposed: placed.find(({ broker }) => broker === deposed?.broker),
+    enclosures: enclosuresOf(placed, pad, k, content.isr?.enclosure ?? 'ok'),
     left: room.x,
     right: rightOf(room),
     controls,

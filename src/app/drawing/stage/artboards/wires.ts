@@ -93,7 +93,7 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
       // The sign stands before a request that it stops.
       const request = requestOn(link, content);
       const isAtBroker = request?.isStuck === true && request[request.at] === 'controller';
-      return { wires, sign: { x: isAtBroker ? right + 27 : x - 20, y }, angle: 180 };
+      return { wires, sign: { x: isAtBroker ? right + 23 : x - 20, y }, angle: 180 };
     }
     // Each wire joins the rail. That of a request is drawn all the way, to show whose request it is.
     const corner = { x: art.rail.x, y };
@@ -117,8 +117,9 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
   }
   const other = rowOf(grid, peer);
   if (other === undefined) return null;
-  // The wire of a fetch is drawn with the fetch.
-  if (isFetched) return { wires: [], sign: { x: left + art.gutter.signX, y: row.y }, angle: 180 };
+  // The wire of a fetch is drawn with the fetch, and a broker that is down has only the sign.
+  if (isFetched || row.state === 'down')
+    return { wires: [], sign: { x: left + art.gutter.signX, y: row.y }, angle: 180 };
   // Two brokers that do not fetch from each other have a wire only while their link has a fault.
   const side = Math.sign(other.y - row.y);
   const x = left + art.gutter.signX;

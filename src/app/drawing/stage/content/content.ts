@@ -34,7 +34,7 @@ export interface Content extends Surroundings {
   readonly rows: readonly Row[];
   readonly window: Window;
   /** The tag on the ISR's enclosure; null until a lesson has introduced the ISR. */
-  readonly isr: (Words & Selectable) | null;
+  readonly isr: (Words & Selectable & { readonly enclosure: Tone }) | null;
   readonly fetches: readonly Fetch[];
   /** Whether the offsets are numbered, and whether the key names the two kinds of record. */
   readonly hasOffsets: boolean;
@@ -74,7 +74,9 @@ export interface Row extends Head {
   /** Words in the track, for a log that ends before the window. */
   readonly note: string | null;
   readonly watermark: Watermark | null;
-  /** What a leader knows of its followers. */
+  /** The followers that have a line under a leader's log, on which their fetches wait. */
+  readonly followers: readonly BrokerId[];
+  /** What a leader knows of those followers. */
   readonly bars: readonly Bar[];
 }
 

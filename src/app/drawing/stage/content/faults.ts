@@ -3,7 +3,7 @@ import type { BrokerId, EndPoint } from '#core/ids';
 import { linkOf, type FrameView, type LinkView } from '#core/view';
 import { nodeNamed } from '#i18n/words';
 import t from '#texts/traffic';
-import { seconds } from './replicas';
+import { isDown, seconds } from './replicas';
 
 export interface Fault {
   readonly from: EndPoint;
@@ -16,12 +16,15 @@ export interface Fault {
   readonly words: string;
 }
 
-export function faultsOf({ links }: FrameView): readonly Fault[] {
-  // The end with more faulty links counts as cut off. A tie goes to the higher broker id, so that an election never moves the sign.
-  const blame = (end: EndPoint): number =>
-    typeof end === 'number'
-      ? links.filter(({ from, to }) => from === end || to === end).length + end / (end + 1)
-      : -1;
+export function faultsOf({ links, brokers }: FrameView): readonly Fault[] {
+  // The end that is down, or else has more faulty links, counts as cut off. A tie goes to the higher broker id, so that an election
+  // never moves the sign.
+  const blame = (end: EndPoint): number => {
+    if (typeof end !== 'number') return -1;
+    const own = links.filter(({ from, to }) => from === end || to === end);
+    const isOff = brokers.some((broker) => broker.brokerId === end && isDown(broker));
+    return (isOff ? links.length : 0) + own.length + end / (end + 1);
+  };
   return links.flatMap((link, index): Fault[] => {
     const { from, to, delayMs } = link;
     const backAt = links.findIndex((other) => other.from === to && other.to === from);

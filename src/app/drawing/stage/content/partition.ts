@@ -11,6 +11,7 @@ import { describeIsr } from './describe';
 import { flightsOf } from './flights';
 import { linksOf } from './links';
 import { windowOf } from './logs';
+import { outlined } from './outlines';
 import { rowsOf } from './rows';
 import { ruleCardOf } from './rule-card';
 
@@ -26,12 +27,13 @@ export function contentOf(keyframe: Keyframe, slots: number, attention: Attentio
     controller: controller && (wording?.controller?.(controller, frame) ?? controller),
   };
   const { fetches, requests } = flightsOf({ ...keyframe, flights }, selected);
+  const rule = ruleCardOf({ ...keyframe, flights }, attention);
   return {
     ...cards,
-    rows: rowsOf(frame, window, pointedAt(keyframe, attention)),
+    rows: outlined(rowsOf(frame, window), frame, { pointed: pointedAt(keyframe, attention), rule }),
     window,
     isr: isrTag(frame),
-    rule: ruleCardOf({ ...keyframe, flights }, attention),
+    rule,
     links: linksOf(frame, [...fetches, ...requests], cards),
     fetches,
     requests,
@@ -71,6 +73,7 @@ function isrTag(frame: FrameData): Content['isr'] {
   return {
     text: isShort ? t().isrBelowMinimum(minimum) : usual,
     tone: isShort ? 'bad' : 'ok',
+    enclosure: 'ok',
     selection: { kind: 'isr', broker: null },
     description: describeIsr(view),
   };

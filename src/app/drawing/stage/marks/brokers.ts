@@ -35,7 +35,7 @@ export const card = plainMark<{ box: Box; tone?: Tone }>(
       cornerOf(box, k),
       tone === 'plain'
         ? { fill: 'card' }
-        : { fill: `${tone}-bg`, stroke: edgeOf(tone), strokeWidth: 2 * k },
+        : { fill: tone === 'bad' ? 'bad-bg' : 'card', stroke: edgeOf(tone), strokeWidth: 2.5 * k },
     ),
 );
 
@@ -50,7 +50,7 @@ export const outline = explainedMark<{ box: Box; tone: Tone }>(
   'outline',
   'tracks',
   ({ box, tone }, { k }) => [
-    rect(box, cornerOf(box, k), { stroke: edgeOf(tone, 'accent'), strokeWidth: 3 * k }),
+    rect(box, cornerOf(box, k), { stroke: edgeOf(tone, 'accent'), strokeWidth: 2.5 * k }),
   ],
   { box: SAMPLE_BOX, tone: 'plain' },
 );

@@ -76,8 +76,9 @@ export const RECORDS = {
     'uncommitted',
     'records',
     (props, scale) => {
-      const colour = props.isFaint === true ? 'ink2' : epochColour(props.epoch);
-      return recordShapes(props, scale, { fill: colour, fillOpacity: 0.1, stroke: colour }, colour);
+      const colour = props.isFaint === true ? 'wire' : epochColour(props.epoch);
+      const ink = props.isFaint === true ? 'ink2' : colour;
+      return recordShapes(props, scale, { fill: colour, fillOpacity: 0.1, stroke: colour }, ink);
     },
     SAMPLE,
   ),

@@ -9,6 +9,8 @@ import { lacksReplica, type ExplainedEvent, type Situation } from '../../explain
 
 /** The lines print no records, so a track's slots only measure its length. */
 const SLOTS = 6;
+/** The longest log takes this many slots, which leaves the rest of its track to its words. */
+export const LONGEST = 2;
 
 /** `placeOf` gives an offset its place along a track, in slots. */
 export function contentOf(
@@ -69,7 +71,7 @@ function rowOf(event: ExplainedEvent, broker: number, placeOf: (offset: number) 
     crown: leads ? (believed || isAway ? 'absent' : 'leader') : null,
     epoch: leads ? leaderEpoch : null,
     records: [],
-    next: SLOTS,
+    next: LONGEST,
     note: isEmpty ? null : note,
     watermark:
       highWatermark === null
@@ -80,6 +82,7 @@ function rowOf(event: ExplainedEvent, broker: number, placeOf: (offset: number) 
             selection: null,
             description: flag,
           },
+    followers: [],
     bars: [],
     selection: null,
     description: ended(
@@ -129,10 +132,12 @@ function brokerList(brokers: Brokers | null): string {
 }
 
 function isrTag({ isr, belowMinIsr, leader }: Situation): Content['isr'] {
+  const tone = belowMinIsr === true || leader === NO_LEADER ? 'bad' : isr === null ? 'plain' : 'ok';
   return {
     // The enclosure shows the members.
     text: isr === null || isr.length === 0 ? t().isr(brokerList(isr)) : stage().isr,
-    tone: belowMinIsr === true || leader === NO_LEADER ? 'bad' : isr === null ? 'plain' : 'ok',
+    tone,
+    enclosure: tone,
     selection: null,
     description: t().isr(brokerList(isr)),
   };

@@ -5,7 +5,7 @@ import { offsetBar, partitionPicture, type Artboard, type Picture } from '#app/d
 import { ended, paragraph } from '#i18n/words';
 import type { Brokers } from '../../evidence';
 import type { ExplainedEvent } from '../../explain/explanation';
-import { contentOf } from './content';
+import { contentOf, LONGEST } from './content';
 
 export interface Scene extends Picture {
   readonly description: string;
@@ -19,26 +19,25 @@ export function incidentArtboard(brokers: number, phone: boolean): Artboard {
     ...art.rows,
     x: phone ? 26 : art.rows.x,
     y: 44 * k,
+    width: phone ? art.rows.width : 808,
     height: (40 + 76 * Math.max(3, brokers)) * k + (phone ? 30 : 50),
   };
   const y = rows.y + rows.height + 22 * k;
   const rule = cards?.rule ? { ...cards.rule, y } : null;
-  // The lines print no follower's position, so a leader's bars get next to no room.
-  const density = { ...densities[0], bar: 1 };
+  const [density] = densities;
   // A status such as “Unclean election” is longer than any in a run.
   const trackX = art.track.x + 28 * k;
+  const epochX = rows.width - (art.rows.width - art.gutter.epochX);
   return {
     ...art,
     rows,
     height: y + (rule?.height ?? 0) + 4,
-    track: { ...art.track, x: trackX, width: art.gutter.epochX - trackX - 30 * k },
+    track: { ...art.track, x: trackX, width: epochX - trackX - 30 * k },
+    gutter: { ...art.gutter, signX: epochX, epochX },
     cards: cards && { ...cards, rule, controller: { ...cards.controller, y: 0 } },
     densities: [density, density, density],
   };
 }
-
-/** The longest log takes this many slots, which leaves the rest of its track to its words. */
-const LONGEST = 2;
 
 /** Logs print offsets but no records, so a replica's log is a plain bar. Bars keep the order of offsets, not their scale. */
 export function sceneOf(event: ExplainedEvent, brokers: Brokers, art: Artboard): Scene {
