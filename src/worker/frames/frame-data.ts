@@ -14,6 +14,7 @@ import { mainFrameOf } from '#engine/partitions/group-sentence';
 import { metricTotalsAt } from '#engine/partitions/metric-totals';
 import { situationsOf } from '#engine/partitions/totals';
 import { showsWholeCluster } from '#engine/playback/resting-flights';
+import type { Rule } from '#engine/rule/rule';
 import { ruleAt } from '#engine/rule/rule-at';
 import { statusesIn, statusesInCluster } from '#engine/rule/status';
 import { captionAt, captionOfEvents, sentenceAt, type Caption } from '#engine/story/caption';
@@ -89,6 +90,18 @@ export function frameData(
   const metricTotals = metricTotalsAt(track, modelOf(track.modelId).metrics, last);
   // A step's metrics show while it plays, so that their change can be seen.
   const ahead = script.stops.find((stop) => stop.frame >= frame.index);
+  const cluster = whole && wholeClusterOf(track, whole, script, step?.firstFrame);
+  const ruleIn = (shownTrack: TrackHandle): Rule =>
+    ruleAt(
+      shownTrack,
+      shownTrack === track ? shown : shownTrack.frame(last),
+      (step ?? script.plan.stepAt(frame.index))?.firstFrame,
+      step && subject.highlights[0],
+    );
+  const rule = ruleIn(track);
+  // A step ends with the rule of a partition that it has changed, because those are outlined.
+  const changes = step && cluster ? cluster.changed : [];
+  const [changed] = changes;
   return {
     index: frame.index,
     commandNumber: frame.commandNumber,
@@ -112,12 +125,10 @@ export function frameData(
     startMs: startMsOf(track),
     transition: script.drawn ? withFlights(transition, script.drawn) : transition,
     ...(hurry !== undefined && { hurry }),
-    rule: ruleAt(
-      track,
-      shown,
-      (step ?? script.plan.stepAt(frame.index))?.firstFrame,
-      step && subject.highlights[0],
-    ),
+    rule:
+      changed === undefined || changes.includes(rule.partition)
+        ? rule
+        : ruleIn(track.inPartition(changed)),
     statuses:
       whole === null
         ? statusesIn(frame.after, [frame.event, ...subject.events])
@@ -128,7 +139,7 @@ export function frameData(
     health: healthAt(track.health, last),
     ...(group !== null && { group, topics: liveTopicsOf(track, last) }),
     ...(metricTotals !== undefined && { metricTotals }),
-    ...(whole !== null && { cluster: wholeClusterOf(track, whole, script, step?.firstFrame) }),
+    ...(cluster !== null && { cluster }),
     ...(partition !== null && { partition }),
     ...(script.isrAskedAt.includes(frame.index) && { isIsrAsked: true }),
     ...(!view.capabilities.network &&

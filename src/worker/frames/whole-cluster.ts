@@ -2,7 +2,7 @@
 import { stuckMsAt } from '#core/harms';
 import { experienceOf } from '#core/client-experience';
 import type { Situation } from '#core/invariant';
-import { isReplicaOffline } from '#core/log-dir-view';
+import { isReplicaOffline, logDirOf } from '#core/log-dir-view';
 import { healthOf, isUnderReplicated } from '#core/partition-health';
 import { scoreboardOf } from '#core/scoreboard-of';
 import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '#core/view';
@@ -120,7 +120,13 @@ function replicaOf(broker: BrokerView, view: ClusterView): ReplicaSummary {
   const { records } = cutLog(log, Math.max(logStartOffset, endOffset - RECORDS_SHOWN), endOffset);
   const replica = { brokerId, role: roleOf(broker, view), records, endOffset, highWatermark };
   if (logDirs === undefined) return replica;
-  return { ...replica, ...(logDir !== undefined && { logDir }), ...(slowIo && { slowIo }) };
+  const { fault } = logDirOf(broker) ?? {};
+  return {
+    ...replica,
+    ...(logDir !== undefined && { logDir }),
+    ...(fault && { diskFault: fault === 'full' ? 'diskFull' : 'diskFailed' }),
+    ...(slowIo && { slowIo }),
+  };
 }
 
 function roleOf(broker: BrokerView, { partition }: ClusterView): ReplicaSummary['role'] {

@@ -72,6 +72,8 @@ export interface ReplicaSummary {
   readonly role: 'leader' | 'follower' | 'outOfSync' | 'deposed' | 'offline';
   /** Which of the broker's two log directories holds the replica; absent if the broker has only one. */
   readonly logDir?: number;
+  /** Present only if the replica's log directory cannot be written, whether or not the broker has noticed. */
+  readonly diskFault?: 'diskFailed' | 'diskFull';
   /** Present only while the replica waits for a slow log directory. */
   readonly slowIo?: SlowIoView;
   /** The newest records of the replica's log, oldest first. */

@@ -1,4 +1,4 @@
-/** Gives the cluster view its places: a replica is a tile, which is green while it is in the ISR. */
+/** Gives the cluster view its places: a replica is a tile, which is green while it is in the ISR, or red if its disk has failed there. */
 import {
   bottomOf,
   grow,
@@ -113,7 +113,7 @@ export function clusterPicture(
               width: pitch,
               height: bottom - top + 3.5 * small + 14 * k,
             },
-            names,
+            columns,
             art,
           )),
       ...column.tiles.flatMap((tile) => tileMarks(tile, column, tileAt(at, tile.broker), art)),
@@ -168,21 +168,23 @@ export function clusterPicture(
   };
 }
 
-/** A narrow column has its partition's number and a sign, in place of its name and its state. */
+/**
+ * A column has its name above its state, which is a sign where words do not fit. Where the names do not fit, a topic's columns share
+ * the topic's name, and each has its number beside its sign. The narrowest columns have only their numbers.
+ */
 function headingMarks(
   column: Column,
   box: Box,
-  names: readonly string[],
+  columns: readonly Column[],
   art: Artboard,
 ): readonly Mark[] {
   const { k, small, title } = art;
-  const { name, state, description } = column;
+  const { name, topic, number, state, description } = column;
   const { width } = box;
   const size = width >= 6.5 * title ? title - k : small;
-  const words =
-    width < 4 * small
-      ? column.number
-      : shortenValue(name, { room: width - 4, font: fontOf({ size, weight: 700 }) }, () => names);
+  const hasName = columns.every((each) => widthOf(each.name, size) <= width - 2);
+  const hasTopic = !hasName && width >= 3.2 * small;
+  const hasWords = hasName && width >= 9 * small;
   const at = (part: string, y: number) => ({
     key: `${part} ${name}`,
     x: box.x + width / 2,
@@ -193,24 +195,37 @@ function headingMarks(
     { ...box, x: -width / 2, y: -0.9 * small },
     { testId: `partition-${name}`, order: ORDER.partition, opens: name },
   );
-  const hasWords = width >= 9 * small;
+  const siblings = columns.filter((each) => each.topic === topic);
+  const span = siblings.length * width;
+  const topicName = shortenValue(
+    topic,
+    { room: span - 4, font: fontOf({ size, weight: 700 }) },
+    () => columns.map((each) => each.topic),
+  );
+  const heading = hasTopic
+    ? centred(topicName, { x: (span - width) / 2, y: 0 }, size, 'ink', span)
+    : centred(hasName ? name : number, ORIGIN, size, 'ink', width);
+  // An outline must not cross a name that several columns share.
+  const above = hasTopic ? 1.6 * small : -2 * k;
   return [
-    label(art, { ...at('name', 0.9 * small), target }, [
-      centred(words, ORIGIN, size, 'ink', width),
-    ]),
+    label(
+      art,
+      { ...at('name', 0.9 * small), target },
+      hasTopic && column !== siblings[0] ? [] : [heading],
+    ),
     tag(art, at('state', 2.65 * small), {
       ...state,
-      text: hasWords ? state.text : state.sign,
+      text: hasWords ? state.text : hasTopic ? `${number} ${state.sign}` : state.sign,
       look: 'pale',
       height: 1.6 * small,
-      width: Math.min(width - 6 * k, hasWords ? Infinity : 3 * small),
+      width: Math.min(width - 6 * k, hasWords ? Infinity : (hasTopic ? 4 : 3) * small),
     }),
     ...(column.isSubject
       ? [
           outline(
             art,
             { key: `outline ${name}`, x: box.x, y: box.y },
-            { box: { ...box, x: 0, y: -2 * k }, tone: 'plain' },
+            { box: { x: 0, y: above, width, height: box.height - above - 2 * k }, tone: 'plain' },
           ),
         ]
       : []),
@@ -220,7 +235,7 @@ function headingMarks(
 /** A large tile has its role above its newest records. A smaller one has only its crown and the records that fit. */
 function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard): readonly Mark[] {
   const { k, small } = art;
-  const { broker, role, inIsr, disk, rank } = tile;
+  const { broker, role, inIsr, hasFailed, disk, rank } = tile;
   const at = (part: string, point: Point) => ({
     key: `${part} ${name} ${broker}`,
     x: point.x,
@@ -262,10 +277,15 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
     ? diskX - 1.2 * small
     : rightOf(box) - (hasRank ? inset + widthOf(rank, small) : 2);
   const wordsRoom = cornerX - wordsX;
+  const words = hasWords ? tile.label : hasFailed && hasLine && wordsRoom >= small ? '✗' : null;
+  const isInDoubt = role === 'deposed' || (inIsr && role === 'offline');
+  const ground = { ...at('tile', box), target };
   return [
-    inIsr
-      ? inSyncTile(art, { ...at('tile', box), target }, { box: own, leads: role === 'leader' })
-      : outOfSyncTile(art, { ...at('tile', box), target }, { box: own }),
+    hasFailed
+      ? cardMark(art, ground, { box: own, tone: 'bad' })
+      : inIsr
+        ? inSyncTile(art, ground, { box: own, leads: role === 'leader' })
+        : outOfSyncTile(art, ground, { box: own }),
     ...(hasCrown
       ? [
           (role === 'leader' ? crown : hollowCrown)(
@@ -275,16 +295,11 @@ function tileMarks(tile: Tile, { name, leader }: Column, box: Box, art: Artboard
           ),
         ]
       : []),
-    ...(hasWords
+    ...(words !== null
       ? [
           label(art, at('role', { x: wordsX, y: lineY }), [
-            text(tile.label, ORIGIN, small, {
-              fill:
-                role === 'deposed' || (inIsr && role === 'offline')
-                  ? 'warn'
-                  : inIsr
-                    ? 'ok'
-                    : 'ink2',
+            text(words, ORIGIN, small, {
+              fill: hasFailed ? 'bad' : isInDoubt ? 'warn' : inIsr ? 'ok' : 'ink2',
               weight: role === 'leader' ? 700 : 500,
               room: wordsRoom,
             }),

@@ -4,6 +4,7 @@ import type { BrokerId } from '#core/ids';
 import { splitPartitionName } from '#core/partition-name';
 import { silencesOf } from '#core/timeouts';
 import { paragraph } from '#i18n/words';
+import statuses from '#texts/broker-status';
 import cards from '#texts/cards';
 import t from '#texts/cluster';
 import type { FrameData, PartitionSummary, ReplicaSummary } from '#worker/protocol/index';
@@ -33,6 +34,7 @@ export interface ClusterContent extends Surroundings {
 
 export interface Column {
   readonly name: string;
+  readonly topic: string;
   readonly number: string;
   /** What a client experiences, in words and as a sign for a narrow column. */
   readonly state: Words & { readonly sign: string };
@@ -47,6 +49,8 @@ export interface Tile {
   readonly role: ReplicaSummary['role'];
   readonly label: string;
   readonly inIsr: boolean;
+  /** Whether the replica is still in the ISR although its disk is unusable. */
+  readonly hasFailed: boolean;
   /** Its place in the list of replicas, in a lesson about that list. */
   readonly rank: string | null;
   /** The log directory that holds the replica, on a broker with two. */
@@ -71,7 +75,11 @@ export function clusterContentOf(keyframe: Keyframe, attention: Attention = {}):
   const { view, cluster } = frame;
   const { partitions = [], changed = [] } = cluster ?? {};
   const { selected = null } = attention;
-  const isPointing = pointedAt(keyframe, attention).length > 0 && changed.length <= 2;
+  // In the middle of a step, the rule card can still be about a partition that has changed earlier.
+  const isPointing =
+    pointedAt(keyframe, attention).length > 0 &&
+    changed.length <= 2 &&
+    changed.includes(frame.rule.partition);
   const { producer, consumer } = clientCards(frame, attention);
   const { consumers = [], otherConsumers = [] } = view.clients ?? {};
   const rule = ruleCardOf({ ...keyframe, isStop: false }, attention);
@@ -90,6 +98,7 @@ export function clusterContentOf(keyframe: Keyframe, attention: Attention = {}):
     }),
     columns: partitions.map((partition, index) => ({
       name: partition.name,
+      topic: splitPartitionName(partition.name)?.topic ?? '',
       number: `${splitPartitionName(partition.name)?.partition ?? index}`,
       state: { text: t()[partition.experience], ...STATES[partition.experience] },
       leader: partition.leader,
@@ -121,17 +130,19 @@ function tilesOf(
   if (hidesLoss !== true) lost.push(...partition.produceRequests.lostValues);
   const namesPreferred = staging.lessonHighlights.includes('replicaList');
   return partition.replicas.map((replica, place) => {
-    const { brokerId, logDir = null, records, highWatermark } = replica;
+    const { brokerId, logDir = null, diskFault, records, highWatermark } = replica;
     const inIsr = partition.isr.includes(brokerId);
     // A broker that is down stays in the ISR until the controller has noticed.
     const isStale =
       inIsr && view.brokers.some((each) => each.brokerId === brokerId && isDown(each));
     const role = isStale ? 'offline' : replica.role;
+    const usual = isStale ? t().stillInIsr : roleText(role, namesPreferred && place === 0);
     return {
       broker: brokerId,
       role,
-      label: isStale ? t().stillInIsr : roleText(role, namesPreferred && place === 0),
+      label: diskFault === undefined || replica.role === 'offline' ? usual : statuses()[diskFault],
       inIsr,
+      hasFailed: inIsr && (diskFault !== undefined || replica.role === 'offline'),
       rank: namesPreferred ? t().rank(place + 1) : null,
       disk: logDir,
       records: records.map(({ offset, value, leaderEpoch }) => ({

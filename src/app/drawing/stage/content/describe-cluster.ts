@@ -7,6 +7,7 @@ import type { FrameData, PartitionSummary, ReplicaSummary } from '#worker/protoc
 import { zoneName } from '#i18n/zone-name';
 import { describeApplications } from './describe-clients';
 import type { Broker } from './replicas';
+import statuses from '#texts/broker-status';
 import descriptions from '#texts/descriptions';
 import logDirs from '#texts/log-dirs';
 import stage from '#texts/stage';
@@ -20,10 +21,11 @@ export function roleText(role: ReplicaSummary['role'], isPreferred: boolean): st
 }
 
 export function describeReplica(replica: ReplicaSummary, isPreferred: boolean): string {
-  const { brokerId, role, endOffset, highWatermark, logDir } = replica;
+  const { brokerId, role, endOffset, highWatermark, logDir, diskFault } = replica;
   const words = [
     roleText(role, isPreferred),
     ...(logDir === undefined ? [] : [logDirs().inDirectory(logDir)]),
+    ...(diskFault === undefined ? [] : [statuses()[diskFault]]),
   ];
   return t().replica(brokerId, series(words).toLowerCase(), endOffset, highWatermark);
 }
