@@ -3,6 +3,7 @@ import type { EventOf, SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import { brokerOf, type BrokerView, type ClusterView } from '#core/view';
 import { compare, condition, type Comparison, type Why } from '#core/why';
+import { fencedFetchBehind } from '../fenced-fetch';
 import { checkOf, decided } from './checks';
 import { at, lowest, obstacleOf } from './of-state';
 import type { Check, Decider, Decision } from './rule';
@@ -97,19 +98,11 @@ export function decisionIn(event: SimulationEvent, view: ClusterView): Decision 
       return event.reason === 'outOfRange' || event.reason === 'truncated'
         ? decided('consumer', first, { kind: 'resetsPosition' })
         : null;
-    // The rejection of a simulated consumer's fetch has no frame of its own.
     case 'LeaderDiscovered': {
-      const { client, source, leaderEpoch } = event;
-      const refused = view.clients?.consumers.find(({ name }) => name === client)?.lastRejection;
-      if (refused?.error !== 'FENCED_LEADER_EPOCH' || refused.atMs !== view.nowMs) return null;
-      const epochs = compare(
-        'epoch of the request',
-        refused.leaderEpoch ?? -1,
-        '>=',
-        'own leader epoch',
-        leaderEpoch,
-      );
-      return decided(by(source), [checkOf(epochs)], { kind: 'rejects', error: refused.error });
+      const fenced = fencedFetchBehind(event, view);
+      if (fenced === null) return null;
+      const checks = fenced.compared.map((each) => checkOf(each));
+      return decided(by(event.source), checks, { kind: 'rejects', error: fenced.error });
     }
     case 'ClientAnswered': {
       const { broker, error, api, values } = event;

@@ -12,6 +12,7 @@ import {
   linkOf,
   type ClusterView,
 } from '#core/view';
+import { fencedFetchBehind } from '../fenced-fetch';
 import { IMPORTANCE, type Importance } from '../importance';
 import type { KeyEvent, PartitionMemory, Rejection } from './step';
 
@@ -117,13 +118,8 @@ const FOLLOW_UP_ERRORS = ['NETWORK_EXCEPTION', 'OUT_OF_ORDER_SEQUENCE_NUMBER'];
 /** The rejection that an event reports, or null. A fetch counts only if it is fenced or out of range, because most elections make fetches fail once. */
 function rejectionIn(event: SimulationEvent, wholeView: () => ClusterView): Rejection | null {
   if (event.type === 'LeaderDiscovered') {
-    // The rejection of a simulated consumer's fetch has no frame of its own.
-    const { clients, nowMs } = wholeView();
-    const { error, atMs } =
-      clients?.consumers.find(({ name }) => name === event.client)?.lastRejection ?? {};
-    return error === 'FENCED_LEADER_EPOCH' && atMs === nowMs
-      ? { request: 'read', error, senders: [] }
-      : null;
+    const fenced = fencedFetchBehind(event, wholeView());
+    return fenced && { request: 'read', error: fenced.error, senders: [] };
   }
   // A simulated producer learns of a rejection when it retries.
   if (event.type === 'RecordRetried') {

@@ -5,6 +5,7 @@ import { requestOf } from '#core/produce-requests';
 import { scoreboardOf } from '#core/scoreboard-of';
 import { slice } from '#core/vector';
 import { brokerOf, effectiveMinIsrOf, leaderMinIsrOf, type ClusterView } from '#core/view';
+import { fencedFetchBehind } from '../../fenced-fetch';
 import { timeOf } from '../../frame-at-time';
 import { deposedIn, present, writeBlockers } from '../blockers';
 import type { Happening, State } from '../statement';
@@ -138,11 +139,9 @@ function receiverOf({ event }: KeyEvent): EndPoint | null {
 
 /** The request's leader epoch and the receiver's, which the rule has compared. */
 function epochsOf({ event, after }: KeyEvent): readonly (number | undefined)[] {
-  if (event.type === 'LeaderDiscovered') {
-    const consumer = after.view.clients?.consumers.find(({ name }) => name === event.client);
-    return [consumer?.lastRejection?.leaderEpoch ?? undefined, event.leaderEpoch];
-  }
-  const { left, right } = event.why.compared.find(({ holds }) => !holds) ?? {};
+  const { compared } =
+    (event.type === 'LeaderDiscovered' ? fencedFetchBehind(event, after.view) : null) ?? event.why;
+  const { left, right } = compared.find(({ holds }) => !holds) ?? {};
   const [old, current] = [Number(left?.value), Number(right?.value)];
   // Report the epochs only if the request's is older, because MiniKafka rejects a newer epoch with the same error.
   return old < current ? [old, current] : [];
