@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import type { Selection } from '#core/model';
+import { defined } from '#core/testing/defined';
 import { modelOf, offeredCommand } from '#models/index';
 import { openTrack } from '#models/load';
 import { commandFrom, fieldsOf } from './command-form';
@@ -89,6 +90,14 @@ describe('what does not apply is disabled', () => {
     );
     expect(disabled).not.toContain('Restore all connections');
     expect(disabled).not.toContain('Clients');
+  });
+
+  test('for a message that is already held', async () => {
+    const { id } = defined((await trackAfter([PRODUCE])).end.view.messages.at(-1));
+    const message: Selection = { kind: 'message', message: id };
+    const hold: Command = { type: 'delayMessage', message: id, ms: null };
+    expect(await disabledAfter(message, [PRODUCE])).toEqual([]);
+    expect(await disabledAfter(message, [PRODUCE, hold])).toEqual(['Hold']);
   });
 
   test('for a message that is no longer in flight', async () => {

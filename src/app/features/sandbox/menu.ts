@@ -28,6 +28,7 @@ import {
   type MenuItem,
 } from './menu-item';
 import t from '#texts/action-menu';
+import messages from '#texts/message-label';
 import { isReassigning } from './reassignment';
 import { voterMenus, zoneMenus } from './zone-menu';
 
@@ -257,11 +258,17 @@ function directionMenu(from: EndPoint, to: EndPoint, view: ClusterView<LogEnd>):
 
 function messageMenu(message: MessageView['id'], view: ClusterView<LogEnd>): Menu {
   const found = view.messages.find(({ id }) => id === message);
+  // A message that waits behind another has no time of arrival either, but would follow that one.
+  const isHeld = found?.dueMs === null && found.behind === undefined;
   const items = [
     commandItem(t().deliverNow, { type: 'deliverMessage', message }),
     commandItem(t().delayOneSecond, { type: 'delayMessage', message, ms: 1_000 }),
     formItem(t().delayBy, 'delayMessage', { message, ms: 5_000 }),
-    commandItem(t().hold, { type: 'delayMessage', message, ms: null }),
+    commandItem(
+      t().hold,
+      { type: 'delayMessage', message, ms: null },
+      unless(!isHeld, messages().isAlreadyHeld),
+    ),
     commandItem(t().drop, { type: 'dropMessage', message }),
   ];
   if (found !== undefined) {
