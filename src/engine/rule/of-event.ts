@@ -5,7 +5,7 @@ import { brokerOf, type BrokerView, type ClusterView } from '#core/view';
 import { compare, condition, type Comparison, type Why } from '#core/why';
 import { fencedFetchBehind } from '../fenced-fetch';
 import { checkOf, decided } from './checks';
-import { at, lowest, obstacleOf } from './of-state';
+import { at, lowest, noLeader, obstacleOf } from './of-state';
 import type { Check, Decider, Decision } from './rule';
 
 /** Null for an event that decides nothing, such as a fault or a new setting. `view` is the partition after the event. */
@@ -42,7 +42,7 @@ export function decisionIn(event: SimulationEvent, view: ClusterView): Decision 
       return decided('cluster', checks, { kind, brokers: [broker] });
     }
     case 'PartitionChanged':
-      return controllerDecision(event, why);
+      return controllerDecision(event, why, view);
     case 'LeaderElected':
       return decided('cluster', first, { kind: 'elects', broker: event.leader });
     case 'BecameFollower': {
@@ -81,7 +81,14 @@ export function decisionIn(event: SimulationEvent, view: ClusterView): Decision 
     case 'RecordAcknowledged': {
       // Only acks=all and the recognition of a duplicate compare anything.
       const checks = why.compared.slice(0, 2).map((each) => checkOf(each));
-      return checks.length > 0 ? decided(by(event.broker), checks, { kind: 'acknowledges' }) : null;
+      if (checks.length === 0) return null;
+      const value =
+        why.compared[0]?.right.name === 'end of the batch'
+          ? 'values' in event
+            ? event.values.at(-1)
+            : event.value
+          : null;
+      return decided(by(event.broker), checks, { kind: 'acknowledges', ...(value && { value }) });
     }
     case 'RecordRetried': {
       // The producer's own limits are the last two comparisons. Any before those explain the error.
@@ -163,7 +170,11 @@ const CAUSES: Partial<Record<EventOf<'PartitionChanged'>['cause'], string>> = {
   logDirOffline: 'is offline',
 };
 
-function controllerDecision(event: EventOf<'PartitionChanged'>, why: Why): Decision | null {
+function controllerDecision(
+  event: EventOf<'PartitionChanged'>,
+  why: Why,
+  view: ClusterView,
+): Decision | null {
   const { before, after, cause, election } = event;
   if (before === null) return null;
   const isOfBroker = cause !== 'alterPartition' && event.broker !== null;
@@ -176,7 +187,7 @@ function controllerDecision(event: EventOf<'PartitionChanged'>, why: Why): Decis
   );
   const decision = (verdict: Decision['verdict']) => decided('controller', checks, verdict);
   if (before.leader !== after.leader) {
-    if (after.leader === null) return decision({ kind: 'noLeader' });
+    if (after.leader === null) return noLeader(view, event.broker);
     const elected = decision({ kind: 'elects', broker: after.leader });
     // An operator's unclean election needs no setting.
     return election === 'unclean' && cause !== 'uncleanElection'

@@ -2,31 +2,87 @@
 import type { BrokerId } from '#core/ids';
 import { isrConditionsOf } from '#core/isr-conditions';
 import { isReplicaOffline } from '#core/log-dir-view';
+import type { Highlight } from '#core/subject';
 import { lagsOf } from '#core/timeouts';
 import {
   brokerOf,
   countedFollowers,
   leaderMinIsrOf,
+  linkOf,
   type BrokerInternals,
   type BrokerView,
   type ClusterView,
   type LogEnd,
+  type PartitionView,
 } from '#core/view';
 import { compare, condition } from '#core/why';
+import { lacksQuorum } from '#core/zone-view';
 import { checkOf, decided } from './checks';
-import type { Decider, Decision, Term } from './rule';
+import type { Check, Condition, Decider, Decision, Term } from './rule';
 
-/** How the high watermark is computed, or why no leader computes it. In MiniKafka, a follower's three conditions. */
-export function decisionInState(view: ClusterView<LogEnd>): Decision {
+/**
+ * How the high watermark is computed, or why no leader computes it. In MiniKafka, a follower's three conditions. A step whose
+ * `highlights` have the heartbeats stays with the controller's wait for a silent leader until the election, even if that leader still runs.
+ */
+export function decisionInState(
+  view: ClusterView<LogEnd>,
+  highlights: readonly Highlight[],
+): Decision {
   const leader = brokerOf(view, view.partition.leader);
-  if (leader === undefined)
-    return decided('controller', [checkOf(condition('has no leader', true))], { kind: 'noLeader' });
+  if (leader === undefined) return noLeader(view);
   const { brokerId, internals, state, log, highWatermark } = leader;
   if (internals === null)
     return threeConditions(view) ?? lowest('cluster', [at(brokerId, log.endOffset)], highWatermark);
-  return state === 'running' && internals.role === 'leader'
-    ? highWatermarkOf(view, leader, internals)
-    : absentLeader(view, leader);
+  const isAboutSession = highlights.includes('heartbeats');
+  const isCutOff = (linkOf(view, brokerId, 'controller')?.state ?? 'open') !== 'open';
+  const expired = sessionCheck(view, brokerId);
+  const isAwaited = isAboutSession
+    ? state !== 'running' || isCutOff
+    : state !== 'running' && expired?.isMet === false;
+  if (expired !== null && isAwaited)
+    return decided('controller', [expired], { kind: 'keepsLeader', broker: brokerId });
+  if (state === 'running' && internals.role === 'leader')
+    return highWatermarkOf(view, leader, internals);
+  const obstacle = checkOf(condition(obstacleOf(leader), false), brokerId);
+  return decided(brokerId, [obstacle], { kind: 'notServing', broker: brokerId });
+}
+
+/**
+ * EL-2, EL-3 and ELR-5: why the controller elects no replica of a partition that has no leader. `leaving` is a broker whose fencing or
+ * shutdown has caused that, and is not registered yet.
+ */
+export function noLeader(view: ClusterView<LogEnd>, leaving: BrokerId | null = null): Decision {
+  const { controller, partition } = view;
+  const because = (...checks: readonly Condition[]): Decision =>
+    decided('controller', checks, { kind: 'noLeader' });
+  if (lacksQuorum(view)) return because({ name: 'the quorum has a majority', isMet: false });
+  if (controller?.state !== 'running') return because({ name: 'controller runs', isMet: false });
+  const { replicas, inOfflineLogDir = [] } = partition;
+  const available = controller.brokers
+    .flatMap(({ brokerId, fenced, shuttingDown }) => (fenced || shuttingDown ? [] : brokerId))
+    .filter((id) => id !== leaving && replicas.includes(id) && !inOfflineLogDir.includes(id));
+  const isUnclean = controller.uncleanLeaderElection;
+  const { name, brokers } = isUnclean ? ANY_REPLICA : candidatesOf(partition);
+  const isMet = available.some((id) => brokers?.includes(id) ?? true);
+  const candidates = { name, ...(brokers && { brokers }), isMet };
+  // OP-4: enabling unclean elections elects nobody before the controller's next periodic check.
+  if (isMet) return because(candidates, { name: 'election held', isMet: false });
+  return isUnclean
+    ? because(candidates)
+    : because(candidates, { name: 'unclean election allowed', isMet: false });
+}
+
+type Candidates = Pick<Condition, 'name' | 'brokers'>;
+
+const ANY_REPLICA: Candidates = { name: 'any replica available' };
+
+/** The replicas that can be elected without an unclean election. The ELR counts only if the ISR is empty. */
+function candidatesOf({ isr, eligibleLeaderReplicas, lastKnownLeader }: PartitionView): Candidates {
+  if (isr.length > 0) return { name: 'in-sync replica available', brokers: isr };
+  const elr = eligibleLeaderReplicas ?? [];
+  return elr.length > 0 || lastKnownLeader === null
+    ? { name: 'eligible replica available', brokers: elr }
+    : { name: 'last known leader available', brokers: [lastKnownLeader] };
 }
 
 /** Why a broker that still acts as the leader is not the leader; null if there is no such broker. */
@@ -83,24 +139,16 @@ function highWatermarkOf(
   return lowest(brokerId, [at(brokerId, log.endOffset), ...positions], offset);
 }
 
-/** The registered leader does not act as one. If it is not running, the controller waits for its session to expire. */
-function absentLeader(
-  { controller, nowMs }: ClusterView<LogEnd>,
-  leader: BrokerView<LogEnd>,
-): Decision {
-  const { brokerId: broker, state } = leader;
+/** Whether a broker's session has expired, which the controller notices at its next check. Null if the controller tracks no session. */
+function sessionCheck({ controller, nowMs }: ClusterView<LogEnd>, broker: BrokerId): Check | null {
   const endsMs = controller?.brokers.find(({ brokerId }) => brokerId === broker)?.sessionEndsMs;
-  if (state !== 'running' && controller?.state === 'running' && typeof endsMs === 'number') {
-    const limitMs = controller.sessionTimeoutMs;
-    const silentMs = limitMs - endsMs + nowMs;
-    const expired = compare('ms without heartbeat', silentMs, '>', 'session timeout', limitMs);
-    if (!expired.holds)
-      return decided('controller', [checkOf(expired, broker)], { kind: 'keepsLeader', broker });
-  }
-  return decided(broker, [checkOf(condition(obstacleOf(leader), false), broker)], {
-    kind: 'notServing',
+  if (controller?.state !== 'running' || typeof endsMs !== 'number') return null;
+  const limitMs = controller.sessionTimeoutMs;
+  const silentMs = limitMs - endsMs + nowMs;
+  return checkOf(
+    compare('ms without heartbeat', silentMs, '>', 'session timeout', limitMs),
     broker,
-  });
+  );
 }
 
 /** The name of the first condition for serving as the leader that a broker fails. */

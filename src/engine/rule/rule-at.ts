@@ -23,19 +23,20 @@ const VERDICTS_OF: Partial<Record<Highlight, readonly Verdict['kind'][]>> = {
 };
 
 /**
- * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. If the frame is
- * in a lesson's step, `from` is that step's first frame, and only what was decided since then counts as recent. Of those decisions, one about `topic` comes first.
+ * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. Within a step
+ * that is `playing`, only what was decided since its first frame counts as recent. A decision about that step's first highlight
+ * stays until the step ends, or until another decision about that highlight replaces it.
  */
 export function ruleAt(
   track: TrackHandle,
   frame: Frame,
-  from?: FrameIndex,
-  topic?: Highlight,
+  playing?: { readonly firstFrame: FrameIndex; readonly highlights: readonly Highlight[] },
 ): Rule {
+  const { firstFrame: from, highlights = [] } = playing ?? {};
   const { index, commandNumber } = frame;
   const isClock = isWait(track.commands[commandNumber - 1]);
   const since = from ?? (isClock ? index : (track.commandStarts[commandNumber] ?? index));
-  const wanted = topic && VERDICTS_OF[topic];
+  const wanted = highlights[0] && VERDICTS_OF[highlights[0]];
   for (const step of wanted ? stepsBack(track.story, index) : []) {
     if (step.to < since) break;
     for (const each of keyEventsIn(step, track.partition).toReversed()) {
@@ -65,7 +66,7 @@ export function ruleAt(
     break;
   }
   const { view } = frame.partitions?.after(partition) ?? frame.after;
-  return { ...decisionInState(view), frame: null, partition };
+  return { ...decisionInState(view, highlights), frame: null, partition };
 }
 
 /** The rule of a step's deciding event in a partition, or in any with null. Null if nothing is decided in the step. */

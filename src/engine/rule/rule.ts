@@ -26,6 +26,8 @@ export interface Relation {
 export interface Condition {
   readonly name: string;
   readonly broker?: BrokerId;
+  /** The brokers of which one must meet the condition. */
+  readonly brokers?: readonly BrokerId[];
   readonly isMet: boolean;
 }
 
@@ -55,11 +57,12 @@ export type Verdict =
     }
   | { readonly kind: 'truncates' | 'restartsLog'; readonly offset: Offset }
   | { readonly kind: 'lost' | 'reads' | 'copies'; readonly count: number }
+  /** `value` is that of the batch's last record, if the write has waited for the high watermark. */
+  | { readonly kind: 'acknowledges'; readonly value?: string }
   | { readonly kind: 'rejects' | 'fails'; readonly error: string }
   | {
       readonly kind:
         | 'noLeader'
-        | 'acknowledges'
         | 'accepts'
         | 'retries'
         | 'hasQuorum'

@@ -31,16 +31,22 @@ export function deciderText({ decider, positions, verdict: { kind } }: Decision)
 const RESULTS: readonly Verdict['kind'][] = [
   'lost',
   'copies',
+  'noLeader',
   'notServing',
   'hasQuorum',
   'noQuorum',
 ];
+
+/** A longer value would not fit the rule card. */
+const NAMED_VALUE_MAX = 6;
 
 export function verdictText(verdict: Verdict): string {
   if ('error' in verdict) return verdict.error;
   if ('offset' in verdict) return t()[verdict.kind](verdict.offset);
   if ('count' in verdict) return t()[verdict.kind](verdict.count);
   if ('broker' in verdict) return t()[verdict.kind](verdict.broker);
+  if ('value' in verdict && verdict.value.length <= NAMED_VALUE_MAX)
+    return t().acknowledgesValue(verdict.value);
   if (!('brokers' in verdict)) return t()[verdict.kind];
   const { kind, brokers } = verdict;
   if (kind === 'assigns') return t().assigns(braces(brokers));
@@ -53,6 +59,8 @@ export function labelText(labelled: Term | Condition): string {
   const { name, broker } = labelled;
   const own = nameIn(labels(), name);
   const label = own === name ? operandName(name) : own;
+  if ('brokers' in labelled && labelled.brokers.length > 0)
+    return t().amongBrokers(label, brokersNamed(labelled.brokers));
   if (broker === undefined) return label;
   if (name === 'known position') return t().position(broker);
   return 'value' in labelled

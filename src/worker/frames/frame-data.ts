@@ -14,7 +14,6 @@ import { mainFrameOf } from '#engine/partitions/group-sentence';
 import { metricTotalsAt } from '#engine/partitions/metric-totals';
 import { situationsOf } from '#engine/partitions/totals';
 import { showsWholeCluster } from '#engine/playback/resting-flights';
-import type { Rule } from '#engine/rule/rule';
 import { ruleAt } from '#engine/rule/rule-at';
 import { statusesIn, statusesInCluster } from '#engine/rule/status';
 import { captionAt, captionOfEvents, sentenceAt, type Caption } from '#engine/story/caption';
@@ -91,17 +90,14 @@ export function frameData(
   // A step's metrics show while it plays, so that their change can be seen.
   const ahead = script.stops.find((stop) => stop.frame >= frame.index);
   const cluster = whole && wholeClusterOf(track, whole, script, step?.firstFrame);
-  const ruleIn = (shownTrack: TrackHandle): Rule =>
-    ruleAt(
-      shownTrack,
-      shownTrack === track ? shown : shownTrack.frame(last),
-      (step ?? script.plan.stepAt(frame.index))?.firstFrame,
-      step && subject.highlights[0],
-    );
-  const rule = ruleIn(track);
+  const playing = step
+    ? { firstFrame: step.firstFrame, highlights: subject.highlights }
+    : script.plan.stepAt(frame.index);
+  const rule = ruleAt(track, shown, playing);
   // A step ends with the rule of a partition that it has changed, because those are outlined.
   const changes = step && cluster ? cluster.changed : [];
-  const [changed] = changes;
+  const changed = changes.includes(rule.partition) ? undefined : changes[0];
+  const inChanged = changed === undefined ? null : track.inPartition(changed);
   return {
     index: frame.index,
     commandNumber: frame.commandNumber,
@@ -125,10 +121,7 @@ export function frameData(
     startMs: startMsOf(track),
     transition: script.drawn ? withFlights(transition, script.drawn) : transition,
     ...(hurry !== undefined && { hurry }),
-    rule:
-      changed === undefined || changes.includes(rule.partition)
-        ? rule
-        : ruleIn(track.inPartition(changed)),
+    rule: inChanged === null ? rule : ruleAt(inChanged, inChanged.frame(last), playing),
     statuses:
       whole === null
         ? statusesIn(frame.after, [frame.event, ...subject.events])

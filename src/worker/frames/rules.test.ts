@@ -149,7 +149,7 @@ function agrees(rule: Rule, { event, before, after }: Frame): boolean {
     case 'elects':
       return is.leader === verdict.broker && is.leaderEpoch > was.leaderEpoch;
     case 'noLeader':
-      return is.leader === null;
+      return is.leader === null && !allMet && (rule.frame === null || signs.startsWith('false'));
     case 'keepsLeader':
       return (
         is.leader === verdict.broker &&
@@ -218,12 +218,24 @@ function agrees(rule: Rule, { event, before, after }: Frame): boolean {
   }
 }
 
+/** A replica is called available only if the partition changes at once, or waits for the periodic unclean election. */
+function checkCandidates(run: TrackHandle, frame: Frame, rule: Rule, about: string): void {
+  const { nowMs, controller } = frame.after.view;
+  const track = defined(eachPartition(run)[rule.partition]);
+  const { view } = track.frame(run.rows.nowMs.lastIndexOf(nowMs)).after;
+  const isCalledAvailable = defined(rule.checks[0]).isMet;
+  if (!isCalledAvailable || controller?.uncleanLeaderElection === true) return;
+  const registrations = [view.controller, controller].map((each) => JSON.stringify(each?.brokers));
+  expect(view.partition.leader !== null || new Set(registrations).size > 1, about).toBe(true);
+}
+
 function checkRule(run: TrackHandle, index: number, rule: Rule): void {
   const frame = defined(eachPartition(run)[rule.partition]).frame(rule.frame ?? index);
   const about = `frame ${index}, ${frame.event.type}: ${JSON.stringify(rule)}`;
   expect(frame.index, about).toBeLessThanOrEqual(index);
   expect(rule.checks.every(isTrue), about).toBe(true);
   expect(agrees(rule, frame), about).toBe(true);
+  if (rule.verdict.kind === 'noLeader') checkCandidates(run, frame, rule, about);
   for (const term of [
     ...rule.positions,
     ...rule.checks.flatMap((one) => ('left' in one ? one.left : [])),

@@ -1,8 +1,8 @@
 /** The rule card: who decides, the values that decide, and the verdict. */
-import { endsOf, type Flight } from '#core/flight';
+import { endsOf } from '#core/flight';
 import { ISR_CONDITIONS } from '#core/isr-conditions';
 import type { Highlight } from '#core/subject';
-import { brokerOf } from '#core/view';
+import { brokerOf, type FrameView } from '#core/view';
 import type { Operator } from '#core/why';
 import { checkOf, decided } from '#engine/rule/checks';
 import type { Check, Decision, Relation, Verdict } from '#engine/rule/rule';
@@ -61,41 +61,41 @@ const VERDICTS: Readonly<Record<Verdict['kind'], readonly [Tone, Highlight?]>> =
 };
 
 export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard | null {
-  const { frame, flights, evaluated } = keyframe;
-  const checked = flights.find((flight) => isBeingChecked(flight, frame));
-  const decision = (checked && decisionOn(checked)) ?? frame.rule;
+  const { frame, evaluated } = keyframe;
+  const checked = checkShownAt(keyframe);
+  const decision = checked?.decision ?? frame.rule;
   const isNews = checked !== undefined || frame.rule.frame !== null;
   const facts =
     attention.wording?.facts(frame) ??
     (isNews ? [] : factsOf(frame, pointedAt(keyframe, attention)));
   if (facts.length > 0) return factCard(facts);
+  const ofFault = isNews ? null : faultRuleOf(keyframe);
+  if (ofFault !== null) return ofFault;
   const { kind } = decision.verdict;
-  const isFreeStep =
-    keyframe.isStop &&
-    frame.staging.use === 'free play' &&
-    frame.summary?.isStep === true &&
-    frame.summary.frame === frame.index;
-  const ofFault = isFreeStep && !isNews && kind === 'highWatermark' ? faultRuleOf(frame) : null;
-  if (ofFault !== null && frame.asked === undefined) return ofFault;
   if (!canState(frame, decision) || (kind === 'lost' && frame.hidesLoss === true)) return null;
   if (frame.asked !== undefined && !questionsHelpedBy(decision).includes(frame.asked)) return null;
   const known =
     frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);
   const isOpen =
-    frame.asked !== undefined || checked?.state === 'checking' || known < decision.checks.length;
+    frame.asked !== undefined || checked?.isOpen === true || known < decision.checks.length;
   const values = valuesOf(decision, { known, isOpen, hasMinimum: isAbout(frame, 'minIsr') });
   // Under several comparisons, a setting would seem to belong to the last.
   const hasSetting =
     values.terms.length > 0 && kind !== 'acknowledges' && isIntroduced(frame, 'logEndOffset');
+  // The cluster view lacks the state of the rule's partition.
+  const view = frame.cluster === undefined ? frame.view : null;
   return {
     ...values,
-    terms: isOvertaken(decision, frame)
-      ? values.terms.map((term) => ({ ...term, label: t().atThatTime(term.label) }))
-      : values.terms,
+    terms:
+      view !== null && isOvertaken(decision, view)
+        ? values.terms.map((term) => ({ ...term, label: t().atThatTime(term.label) }))
+        : values.terms,
     setting: hasSetting ? (decision.settings.at(-1) ?? '') : '',
     // That the leader waits or proposes would be an answer too.
-    who: isOpen ? t().whatFollows : whoDecides(decision, frame),
-    verdict: isOpen ? '?' : verdictOf(decision, frame),
+    who: isOpen
+      ? t().whatFollows
+      : ((view && fateOfProposal(decision, view)) ?? deciderText(decision)),
+    verdict: isOpen ? '?' : verdictText(decision.verdict),
     tone: isOpen || isIdle(decision) ? 'plain' : VERDICTS[kind][0],
   };
 }
@@ -114,45 +114,18 @@ function isIdle({ positions, verdict }: Decision): boolean {
   );
 }
 
-/** An acknowledgement names the last record of its batch, if that value is short. */
-function verdictOf(
-  { verdict, decider, checks: [check] }: Decision,
-  { view, cluster }: FrameData,
-): string {
-  if (
-    verdict.kind !== 'acknowledges' ||
-    cluster !== undefined ||
-    check === undefined ||
-    !('right' in check) ||
-    check.right.name !== 'end of the batch'
-  )
-    return verdictText(verdict);
-  const { records = [] } = brokerOf(view, Number(decider))?.log ?? {};
-  const { value } = records.find(({ offset }) => offset + 1 === check.right.value) ?? {};
-  return typeof value === 'string' && value.length <= 6
-    ? t().acknowledgesValue(value)
-    : verdictText(verdict);
-}
-
-/** A proposal can be a deposed leader's, or one that the controller has accepted since. */
-function whoDecides(decision: Decision, { view: { partition }, cluster }: FrameData): string {
-  // The cluster view lacks the state of the rule's partition.
-  if (cluster !== undefined) return deciderText(decision);
-  const { verdict, decider } = decision;
-  if (verdict.kind !== 'proposesAddition' && verdict.kind !== 'proposesRemoval')
-    return deciderText(decision);
+/** A proposal can be a deposed leader's, or one that the controller has accepted since. Null for any other decision. */
+function fateOfProposal({ verdict, decider }: Decision, { partition }: FrameView): string | null {
+  if (verdict.kind !== 'proposesAddition' && verdict.kind !== 'proposesRemoval') return null;
   if (decider !== partition.leader) return t().formerLeaderProposes(Number(decider));
   const joins = verdict.kind === 'proposesAddition';
   const isMade = verdict.brokers.every((broker) => partition.isr.includes(broker) === joins);
-  return isMade ? t().confirmed : deciderText(decision);
+  return isMade ? t().confirmed : null;
 }
 
 /** Whether a leader's high watermark has moved on since it was compared. */
-function isOvertaken(
-  { decider, checks: [check] }: Decision,
-  { view, cluster }: FrameData,
-): boolean {
-  const leader = cluster === undefined ? brokerOf(view, Number(decider)) : undefined;
+function isOvertaken({ decider, checks: [check] }: Decision, view: FrameView): boolean {
+  const leader = brokerOf(view, Number(decider));
   if (leader === undefined || check === undefined || !('left' in check)) return false;
   return [check.left, check.right].some(
     ({ name, value }) => name === 'HW' && value !== leader.highWatermark,
@@ -188,27 +161,34 @@ function needOf(check: Check): Highlight | undefined {
   return 'right' in check && check.right.name === 'min.insync.replicas' ? 'minIsr' : undefined;
 }
 
-/** A rejection is shown until its response has left. An accepted request is routine, unless it asks the controller. */
-function isBeingChecked({ check, state, progress, message }: Flight, frame: FrameData): boolean {
-  if (check === null || !(state.startsWith('check') || (state === 'moving' && progress < 1)))
-    return false;
-  if (check.error !== null) return frame.asked === undefined;
-  return (
-    state.startsWith('check') &&
-    frame.staging.coloursEpochs &&
-    endsOf(message).receiver === 'controller'
-  );
-}
-
-function decisionOn({ check, message }: Flight): Decision | null {
-  const { receiver } = endsOf(message);
-  if (!check?.comparison || receiver === 'client') return null;
-  const { comparison, error } = check;
-  return decided(
-    receiver,
-    [checkOf(comparison)],
-    error === null ? { kind: 'accepts' } : { kind: 'rejects', error },
-  );
+/** A request's check takes the card as soon as its values meet, and keeps the card until the next frame has its own rule. */
+function checkShownAt({
+  frame,
+  flights,
+  earlier = [],
+}: Keyframe): { readonly decision: Decision; readonly isOpen: boolean } | undefined {
+  const { rule, asked, staging } = frame;
+  // An accepted request is routine, unless it is the controller's response to the proposal on the card.
+  const showsAccepted =
+    staging.coloursEpochs && (rule.frame === null || rule.verdict.kind.startsWith('proposes'));
+  return [...earlier, ...flights]
+    .flatMap(({ check, state, progress, message }) => {
+      const { receiver } = endsOf(message);
+      if (!check?.comparison || receiver === 'client') return [];
+      const { comparison, error } = check;
+      const isAtReceiver = state === 'checking' || state === 'checked';
+      const isShown =
+        error === null
+          ? isAtReceiver && receiver === 'controller' && showsAccepted
+          : (isAtReceiver || (state === 'moving' && progress < 1)) && asked === undefined;
+      if (!isShown) return [];
+      const verdict: Verdict = error === null ? { kind: 'accepts' } : { kind: 'rejects', error };
+      return {
+        decision: decided(receiver, [checkOf(comparison)], verdict),
+        isOpen: state === 'checking',
+      };
+    })
+    .at(-1);
 }
 
 /** Whether the checks are MiniKafka's three conditions. */
@@ -224,11 +204,12 @@ function valuesOf(
   { known, isOpen, hasMinimum }: { known: number; isOpen: boolean; hasMinimum: boolean },
 ): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
   const { positions, checks: all, verdict } = decision;
-  // Of several comparisons, the card shows the one that failed, or else the one that the step is about.
+  // Every condition has a line. Of several comparisons, the card shows the one that failed, or else the one that the step is about.
   const deciding =
     all.find(({ isMet }) => !isMet) ??
     all.at(hasMinimum && verdict.kind === 'acknowledges' ? -1 : 0);
-  const checks = hasConditions(decision) || deciding === undefined ? all : [deciding];
+  const isList = hasConditions(decision) || all.every((check) => !('left' in check));
+  const checks = isList || deciding === undefined ? all : [deciding];
   const [only, second] = checks;
   if (only !== undefined && second === undefined && 'left' in only)
     return { terms: termsOf(only), sign: SIGNS[only.operator], lines: [] };

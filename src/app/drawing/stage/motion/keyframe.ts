@@ -17,6 +17,8 @@ export interface Keyframe {
   /** Whether playback rests at this keyframe, so that the picture points at its subject. */
   readonly isStop: boolean;
   readonly evaluated?: Phase['evaluated'];
+  /** The flights of the transition's earlier phases. The frame that is drawn has nothing yet of what was decided about them. */
+  readonly earlier?: readonly Flight[];
 }
 
 /** A shorter time than this changes no countdown, because countdowns show tenths of a second. */
@@ -48,6 +50,7 @@ export function keyframeAt(
     flights,
     isStop: false,
     evaluated: own.evaluated,
+    earlier: phases.slice(0, phase).flatMap((each) => each.flights),
   };
 }
 
@@ -107,7 +110,11 @@ export function flightsWith(
  * The frame `before` with its clock advanced to `nowMs`. Heartbeats and empty fetches make no frames, so the times of a healthy
  * broker's last contact would be stale. They are taken from `after`, and capped at `nowMs`.
  */
-function frameAt(before: FrameData, { view: after, rule }: FrameData, nowMs: Ms): FrameData {
+function frameAt(
+  before: FrameData,
+  { view: after, rule, staging }: FrameData,
+  nowMs: Ms,
+): FrameData {
   const { view } = before;
   const { controller } = view;
   const latest = (was: Ms, is: Ms | null | undefined): Ms =>
@@ -152,6 +159,8 @@ function frameAt(before: FrameData, { view: after, rule }: FrameData, nowMs: Ms)
     event: { type: 'ClockAdvanced', fromMs: view.nowMs, toMs: nowMs, why: before.event.why },
     subject: { ...before.subject, events: [] },
     view: now,
-    rule: keepsRule ? before.rule : { ...before.rule, ...decisionInState(now), frame: null },
+    rule: keepsRule
+      ? before.rule
+      : { ...before.rule, ...decisionInState(now, staging.named), frame: null },
   };
 }
