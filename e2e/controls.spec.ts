@@ -110,13 +110,62 @@ test('Sandbox continues the last run, and My runs and New are there', async ({
   await page.getByRole('link', { name: 'Sandbox' }).click();
   await expect(button(page, 'Restart broker 3')).toBeVisible();
 
-  await button(page, 'New').click();
-  await page.getByRole('menuitem', { name: 'MiniKafka' }).click();
-  await expect(button(page, 'refresh_isr()')).toBeVisible();
+  await openMiniKafka(page);
   await button(page, 'New').click();
   await page.getByRole('menuitem', { name: 'My runs…' }).click();
   await button(page, /^Sandbox, Apache Kafka /).click();
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
+});
+
+async function openMiniKafka(page: Page): Promise<void> {
+  await button(page, 'New').click();
+  await page.getByRole('menuitem', { name: 'MiniKafka' }).click();
+  await expect(button(page, 'refresh_isr()')).toBeVisible();
+}
+
+test('MiniKafka’s calls are in the side column, and below a presented stage @rest', async ({
+  simulator,
+  page,
+}) => {
+  const calls = page.getByTestId('calls');
+  await simulator.open('#/sandbox');
+  await expect(button(page, 'Crash broker 2')).toBeVisible();
+  await expect(calls).toHaveCount(0);
+  await openMiniKafka(page);
+  await expect(page.getByTestId('inspector').getByTestId('calls')).toBeVisible();
+  await button(page, 'Raise the lag limit in a new run').press('Enter');
+  await expect(calls).toContainText('lag limit 1');
+  await expect(button(page, 'Raise the lag limit in a new run')).toBeFocused();
+  await button(page, 'refresh_isr()').press('Space');
+  await expect(simulator.captionText).toContainText('The ISR stays');
+  await expect(button(page, 'refresh_isr()')).toBeFocused();
+  expect(await violationsInBothThemes(page)).toEqual([]);
+
+  await simulator.press('p');
+  await expect(page.getByTestId('inspector')).toHaveCount(0);
+  await button(page, 'append()').click();
+  await button(page, 'fetch_followers_once()').click();
+  await expect(page.getByTestId('producer')).toHaveAccessibleName(/acknowledged/i);
+});
+
+test('on a short phone, MiniKafka’s calls leave room for the story, and Show me finds them @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/sandbox');
+  await openMiniKafka(page);
+  await page.setViewportSize({ width: 375, height: 667 });
+  await button(page, 'refresh_isr()').click();
+  await expect(page.getByText('The ISR stays').first()).toBeInViewport({ ratio: 1 });
+  await button(page, 'Raise the lag limit in a new run').click();
+  await expect(page.getByTestId('calls')).toContainText('lag limit 1');
+
+  await button(page, 'fetch_followers_once()').click();
+  await expect(button(page, 'advance_ms(5000)')).not.toBeInViewport({ ratio: 0.9 });
+  await button(page, 'Hint').click();
+  await button(page, 'Show me').click();
+  await expect(page.getByTestId('callout')).toHaveText('advance_ms(5000)');
+  await expect(button(page, 'advance_ms(5000)')).toBeInViewport({ ratio: 0.9 });
 });
 
 test.describe('on a phone', () => {

@@ -3,6 +3,7 @@
   import { Stage } from '#app/drawing/index';
   import { ARTBOARDS, type ControlPlace } from '#app/drawing/layout';
   import { pictureOf } from '#app/drawing/parts';
+  import Calls from '#app/features/sandbox/controls/Calls.svelte';
   import ControlLayer from '#app/features/sandbox/controls/ControlLayer.svelte';
   import { stageControls } from '#app/features/sandbox/controls/stage-controls';
   import type { Selection } from '#core/model';
@@ -84,65 +85,82 @@
 <!-- The handler only keeps a click from moving the focus, so no key needs to do the same. -->
 <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events -->
 <div
-  class="stage"
-  data-testid="stage"
-  {@attach observeSize(resized)}
+  class="whole"
   onmousedown={(event) => {
     // Pointing must not move the focus: the next key press would show the audience a focus ring on a broker.
     event.preventDefault();
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
   }}
-  onpointerdown={(event) => {
-    if (event.button !== 0) return;
-    pressedAt = event.timeStamp;
-    onpoint(placeOf(event));
-  }}
-  onpointermove={(event) => {
-    if (pointing || (event.buttons & 1) === 1) onpoint(placeOf(event));
-  }}
-  onpointerup={() => {
-    if (!pointing) onpoint(null);
-  }}
-  onpointerleave={() => {
-    onpoint(null);
-  }}
-  onclickcapture={(event) => {
-    if (event.detail > 0 && event.timeStamp - pressedAt > HELD_MS) event.stopPropagation();
-  }}
 >
-  <div class="part">
-    {#if moment !== null}
+  <div
+    class="stage"
+    data-testid="stage"
+    {@attach observeSize(resized)}
+    onpointerdown={(event) => {
+      if (event.button !== 0) return;
+      pressedAt = event.timeStamp;
+      onpoint(placeOf(event));
+    }}
+    onpointermove={(event) => {
+      if (pointing || (event.buttons & 1) === 1) onpoint(placeOf(event));
+    }}
+    onpointerup={() => {
+      if (!pointing) onpoint(null);
+    }}
+    onpointerleave={() => {
+      onpoint(null);
+    }}
+    onclickcapture={(event) => {
+      if (event.detail > 0 && event.timeStamp - pressedAt > HELD_MS) event.stopPropagation();
+    }}
+  >
+    <div class="part">
+      {#if moment !== null}
+        <div
+          class="picture"
+          style:transform={`translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.times})`}
+        >
+          <Stage
+            moment={beforeAnswers(moment, session.run?.questions ?? [], question)}
+            {...wording}
+            {width}
+            {height}
+            {artboard}
+            selection={session.selection}
+            {controls}
+            onselect={(selection: Selection) => {
+              if (!context.controls.toggleFor(selection)) presentation.select(selection);
+            }}
+            onpartition={presentation.openPartition}
+          />
+        </div>
+      {/if}
+    </div>
+    {#if presentation.laser !== null}
       <div
-        class="picture"
-        style:transform={`translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.times})`}
-      >
-        <Stage
-          moment={beforeAnswers(moment, session.run?.questions ?? [], question)}
-          {...wording}
-          {width}
-          {height}
-          {artboard}
-          selection={session.selection}
-          {controls}
-          onselect={(selection: Selection) => {
-            if (!context.controls.toggleFor(selection)) presentation.select(selection);
-          }}
-          onpartition={presentation.openPartition}
-        />
-      </div>
+        class="laser"
+        data-testid="laser"
+        style:left={`${presentation.laser.x * 100}%`}
+        style:top={`${presentation.laser.y * 100}%`}
+      ></div>
     {/if}
   </div>
-  {#if presentation.laser !== null}
-    <div
-      class="laser"
-      data-testid="laser"
-      style:left={`${presentation.laser.x * 100}%`}
-      style:top={`${presentation.laser.y * 100}%`}
-    ></div>
-  {/if}
+  <!-- A presentation has no side column. -->
+  {#if controls !== undefined && session.run !== null}<Calls run={session.run} />{/if}
 </div>
 
 <style>
+  .whole {
+    --calls-type: max(var(--text-s), 18 * var(--u));
+    display: grid;
+    grid-template: minmax(0, 1fr) / 100%;
+    height: 100%;
+    min-height: 0;
+  }
+  .whole > :global(.calls) {
+    justify-self: center;
+    padding: 0 var(--space-3) var(--space-3);
+  }
   .stage {
     position: relative;
     width: 100%;

@@ -6,6 +6,7 @@
   import debriefTexts from '#texts/debrief';
   import t from '#texts/shell';
   import type { RunInfo } from '#worker/protocol/index';
+  import { isOwn } from '#worker/protocol/run-kind';
   import { ENTRY_LOOKS, PlayButton } from '../drawing';
   import { captionText } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
@@ -22,7 +23,7 @@
   import type { Inspector } from './inspector.svelte';
   import InspectorTabs from './InspectorTabs.svelte';
 
-  /** The column beside the stage, which a screen fills: its head, the tabs, one request, and Back and Next. */
+  /** The column beside the stage, which a screen fills: its head, the tabs, one request, MiniKafka's calls, and Back and Next. */
   interface Props {
     readonly run: RunInfo;
     readonly inspector: Inspector;
@@ -33,10 +34,21 @@
     readonly request?: Snippet;
     /** A scoreboard counts lost records itself, and a challenge has its own verdict on all harms. */
     readonly alerts?: 'all' | 'invariants' | 'none';
+    /** Whether the user can give commands although the run is not theirs yet, as before an exercise's first move. */
+    readonly takesCommands?: boolean;
     readonly back?: StoryButton | undefined;
     readonly next?: StoryButton | undefined;
   }
-  const { run, inspector, head, links, request, alerts = 'all', ...given }: Props = $props();
+  const {
+    run,
+    inspector,
+    head,
+    links,
+    request,
+    alerts = 'all',
+    takesCommands = false,
+    ...given
+  }: Props = $props();
   const context = getRunContext();
   const { session, player, caption, prompts, debriefing, openFolds } = context;
   const parts = $derived(investigate.module);
@@ -155,6 +167,7 @@
     <div class="request" hidden={!isStory || isDebriefing || (compact.current && !isFolded)}>
       {@render request?.()}
     </div>
+    {#if parts !== null && (takesCommands || isOwn(run))}<parts.Calls {run} />{/if}
     <StepButtons {back} {next}>
       {#if sharesPlace}
         {const label = $derived(isFolded ? t().openInspector : t().closeInspector)}
@@ -212,9 +225,17 @@
     --play-size: 44px;
     padding: 0 var(--side-padding) var(--side-gap);
   }
-  .foot > :global(:last-child),
+  .foot > :global(:is(:last-child, .calls)),
   .foot > :global(:is([role='status'], .request):has(p, button)) {
     margin-top: var(--space-2);
+  }
+  /* The story needs the room, so the calls are one line that scrolls. The padding is for a focus ring. */
+  .folded .foot > :global(.calls) {
+    flex-wrap: nowrap;
+    margin: var(--space-1) -4px -4px;
+    padding: 4px;
+    overflow-x: auto;
+    scrollbar-width: thin;
   }
   /* RunFrame.svelte shows this button where the sheet covers the timeline. */
   .play {

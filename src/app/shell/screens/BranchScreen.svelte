@@ -9,7 +9,7 @@
   const { run, inspector, exercise }: ScreenProps = $props();
 </script>
 
-<SideColumn {run} {inspector}>
+<SideColumn {run} {inspector} takesCommands={exercise.task !== null}>
   {#snippet head()}<LessonHead {run} />{/snippet}
   {#snippet request()}
     {#if exercise.task !== null}

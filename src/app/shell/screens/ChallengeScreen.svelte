@@ -64,6 +64,7 @@
   {next}
   entry={{ look: ENTRY_LOOKS.challenge, body }}
   alerts="none"
+  takesCommands
 >
   {#snippet head()}<LessonHead {run} />{/snippet}
 </SideColumn>

@@ -55,6 +55,7 @@
   {next}
   entry={isAtTakeaway ? { look: ENTRY_LOOKS.takeaway, body: takeaway } : undefined}
   links={ending.links}
+  takesCommands={exercise.task !== null}
   alerts={stillInvites ? 'invariants' : 'all'}
 >
   {#snippet head()}<LessonHead {run} />{/snippet}

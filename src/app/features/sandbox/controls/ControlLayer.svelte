@@ -3,15 +3,13 @@
   import { thingOf, type ControlledThing } from '#core/control';
   import type { Selection } from '#core/model';
   import { capitalized, nodeNamed } from '#i18n/words';
-  import { problemText, resolveProducerSettings } from '#models/kafka/commands/client-settings';
   import type { RunInfo } from '#worker/protocol/index';
   import { CONTROL, type ControlPlace } from '../../../drawing/layout';
   import { getRunContext } from '../../../run/context';
   import { shownFrame } from '../../../run/motion';
   import { rememberFocus } from '../../../ui/keep-focus';
-  import { currentConfig } from '../live/current-config';
-  import { startSandbox } from '../live/start-sandbox';
   import t from '#texts/controls';
+  import { applyEffect } from './apply-effect';
   import ControlButton from './ControlButton.svelte';
   import { controlLinesOf, menuButton, type ControlLine, type Effect } from './control-lines';
   import { controlOf } from './control-of';
@@ -28,7 +26,7 @@
   }
   const { run, places, scale, hasMenus }: Props = $props();
   const context = getRunContext();
-  const { session, commands, controls, selector, player, notify } = context;
+  const { session, controls, selector } = context;
   const frame = $derived(session.moment && shownFrame(session.moment));
 
   /** WCAG 2.2 asks for targets of this size. On a small stage, the buttons take their gaps first, and then more room. */
@@ -62,7 +60,7 @@
   });
 
   function aboutThing(key: ControlledThing): { selection: Selection | null; name: string } {
-    if (key === 'isr' || key === 'calls') return { selection: null, name: t()[key] };
+    if (key === 'isr') return { selection: null, name: t().isr };
     if (key === 'producer')
       return { selection: { kind: 'client', role: key }, name: t().theProducer };
     const broker = run.config.brokers.find((id) => thingOf(id) === key);
@@ -84,35 +82,21 @@
 
   function apply(effect: Effect, element: HTMLElement, { key, box, isFree }: ControlPlace): void {
     isQuiet = true;
-    if (key !== controls.opened) controls.opened = null;
-    if ('nextRequest' in effect) controls.nextRequest = effect.nextRequest;
-    else if ('restart' in effect) {
-      controls.opened = null;
-      const config = frame === null ? run.config : currentConfig(run, frame, effect.restart);
-      void startSandbox(
-        context,
-        { modelId: run.modelId, config },
-        { isLive: player.isLive, notice: t().needsNewRun },
-      );
-    } else if ('menu' in effect) {
+    // The controls would cover what they have done, but a setting is often changed before another click.
+    const isSetting =
+      'nextRequest' in effect ||
+      ('command' in effect && effect.command.type === 'configureProducer');
+    if (key !== controls.opened || !isSetting) controls.opened = null;
+    if ('menu' in effect) {
       const { right: x, bottom: y } = element.getBoundingClientRect();
       const top = (element.closest('.controls')?.getBoundingClientRect().top ?? 0) + box.y;
-      controls.opened = null;
       // After a tap, the menu leaves the whole thing in view.
       selector.openMenuOf(effect.menu, {
         x,
         y,
         ...(!isFree && { top, bottom: top + box.height }),
       });
-    } else {
-      const { command } = effect;
-      const settings = command.type === 'configureProducer' ? command.config : undefined;
-      const resolved = resolveProducerSettings(settings ?? {});
-      if ('problem' in resolved) notify(problemText(resolved.problem));
-      else commands.perform(command);
-      // The controls would cover what they have done, but a setting is often changed before another click.
-      if (command.type !== 'configureProducer') controls.opened = null;
-    }
+    } else applyEffect(context, run, effect);
   }
 
   /** A tapped thing's controls take the focus, and give it back. */
@@ -232,15 +216,6 @@
   .controller {
     --tooltip-left: auto;
     --tooltip-right: 0;
-  }
-  .calls {
-    flex-flow: row wrap;
-  }
-  .calls .line {
-    flex: 1 1 auto;
-  }
-  .calls .setting {
-    background: var(--card);
   }
   .setting {
     gap: 0;

@@ -10,7 +10,7 @@ import { openTrack } from '#models/load';
 import { solvedFrames } from '#worker/scenarios/exercises';
 import { currentConfig } from '../live/current-config';
 import { sandboxWith, wait } from '../testing/sandbox-with';
-import { controlLinesOf, type Button } from './control-lines';
+import { callLines, controlLinesOf, type Button } from './control-lines';
 import { controlOf } from './control-of';
 import { controlNeeds } from './stage-controls';
 
@@ -33,8 +33,12 @@ class User {
 
   get usable(): readonly Button[] {
     const { network } = this.track.end.view.capabilities;
-    return (network ? THINGS : THINGS.with(-1, 'calls' as never))
-      .flatMap((thing) => this.linesOf(thing).flatMap(({ parts }) => parts))
+    const onStage = (network ? THINGS : THINGS.slice(0, -1)).flatMap((thing) =>
+      this.linesOf(thing),
+    );
+    const inColumn = !network && this.kinds.includes('calls') ? callLines(this.track) : [];
+    return [...onStage, ...inColumn]
+      .flatMap(({ parts }) => parts)
       .flatMap((part) => (typeof part === 'string' || part.effect === null ? [] : part));
   }
 
@@ -147,7 +151,7 @@ describe('in MiniKafka', () => {
       'Lower min.insync.replicas in a new run|acks=1|append()|refresh_isr()|acks=all|append()',
     ],
     ['failure-after-append', 'fetch_followers_once()|append()|remove_from_isr(2)'],
-  ])('the hint of the exercise %s solves it on the picture', async (id, clicks) => {
+  ])('the hint of the exercise %s solves it with the controls', async (id, clicks) => {
     const user = await atExercise();
     const isSolved = () => solvedFrames(exercises, user.track, 0).has(id);
     const names = clicks.split('|');

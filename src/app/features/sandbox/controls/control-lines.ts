@@ -68,7 +68,6 @@ export function controlLinesOf(
   const { view } = state.frame;
   if (thing === 'producer') return producerLines(state);
   if (thing === 'isr') return state.kinds.includes('minimum') ? [minimumLine(state)] : [];
-  if (thing === 'calls') return state.kinds.includes('calls') ? callLines(state) : [];
   const node = view.brokers.find(({ brokerId }) => thingOf(brokerId) === thing)?.brokerId;
   const parts =
     node !== undefined && !view.capabilities.network
@@ -129,7 +128,8 @@ function callButton(command: Command, call: string): Button {
   return commandButton(command, { name: call, label: call, look: 'call' });
 }
 
-function callLines({ run }: ControlState): readonly ControlLine[] {
+/** MiniKafka's calls that concern the whole cluster. They are in the side column. */
+export function callLines(run: Cluster): readonly ControlLine[] {
   const limit = run.config.replicaLagMaxOffsets;
   const parts = [
     callButton({ type: 'fetchFollowers' }, 'fetch_followers_once()'),

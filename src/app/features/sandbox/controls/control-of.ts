@@ -4,7 +4,7 @@ import type { NodeId } from '#core/ids';
 
 interface ControlAddress {
   readonly kind: ControlKind;
-  /** Null for a wire. */
+  /** Null for a wire, and for a button in the side column. */
   readonly thing: ControlledThing | null;
   /** The same for a fault and its repair, which share a button. */
   readonly id: string;
@@ -46,7 +46,7 @@ export function controlOf(command: Command): ControlAddress | null {
     case 'fetchFollowers':
     case 'refreshIsr':
     case 'advanceClock':
-      return { kind: 'calls', thing: 'calls', id: command.type };
+      return { kind: 'calls', thing: null, id: command.type };
     default:
       return null;
   }

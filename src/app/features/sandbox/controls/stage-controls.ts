@@ -26,7 +26,6 @@ export function controlNeeds(
       ...(has('minimum') ? (['isr'] as const) : []),
       ...(hasBrokers ? view.brokers.map(({ brokerId }) => thingOf(brokerId)) : []),
       ...(network && has('controller') ? (['controller'] as const) : []),
-      ...(!network && hasBrokers ? (['calls'] as const) : []),
     ],
     producerLines,
     isForFinger,
