@@ -11,7 +11,7 @@ import { bottomOf, square, type Point, type Size } from '../../../ui/layout/geom
 import type { Content, Fetch } from '../content/content';
 import { emptySlot, RECORDS } from '../marks/logs';
 import { LAYERS, type Mark, type Placing } from '../marks/mark';
-import { arrowhead, count, fetchCarrier, fetchWidth, innerWire, port } from '../marks/network';
+import { arrowhead, fetchCarrier, fetchWidth, innerWire, port } from '../marks/network';
 import { epochColour, ORIGIN, rect } from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { ORDER, targetOf } from './picture';
@@ -125,28 +125,25 @@ export function fetchMarks(
       ...(fetch && link.state === 'open' && !link.isIdle
         ? [directionOf(fetch, { way, start, source, colour }, art)]
         : []),
-      ...own.flatMap((each, place) => {
-        const together = waitingWith(each, content, grid);
-        const isCovered =
-          own.slice(0, place).some((other) => other.at === each.at) || together.indexOf(each) > 0;
-        return carrierMarks(each, way, { grid, source, isCovered, number: together.length });
-      }),
+      ...own.flatMap((each) =>
+        carrierMarks(each, way, { grid, source, isCovered: isCovered(each, content, grid) }),
+      ),
     ];
   });
   return { marks, wires };
 }
 
-/** The fetches that rest at the same edge of a row without bars, where they are one mark with a count. */
-function waitingWith(fetch: Fetch, { fetches }: Content, grid: Grid): readonly Fetch[] {
-  const source = rowOf(grid, fetch.receiver);
-  if (fetch.at !== 'receiver' || source?.barYs.size !== 0) return [];
-  const isBelow = ({ requester }: Fetch): boolean => (rowOf(grid, requester)?.y ?? 0) > source.y;
-  return fetches.filter(
-    (other) =>
-      other.at === 'receiver' &&
-      other.receiver === fetch.receiver &&
-      isBelow(other) === isBelow(fetch),
-  );
+/** Of the fetches in one place, only the first is seen. At the edge of a row without bars, the arrow alone shows that one waits. */
+function isCovered(fetch: Fetch, { fetches }: Content, grid: Grid): boolean {
+  const placeOf = ({ requester, receiver, at }: Fetch): string => {
+    const source = rowOf(grid, receiver);
+    return at === 'receiver' && source?.barYs.has(Number(requester)) === false
+      ? `edge ${receiver} ${(rowOf(grid, requester)?.y ?? 0) > source.y}`
+      : `${at} ${requester} ${receiver}`;
+  };
+  const place = placeOf(fetch);
+  if (fetch.isWaiting && place.startsWith('edge')) return true;
+  return fetches.find((other) => placeOf(other) === place) !== fetch;
 }
 
 /** A request's arrow points at the row that it goes to, and a response's into the follower's slot. */
@@ -172,9 +169,9 @@ function directionOf(
 function carrierMarks(
   fetch: Fetch,
   way: Way,
-  given: { grid: Grid; source: PlacedRow; isCovered: boolean; number: number },
+  given: { grid: Grid; source: PlacedRow; isCovered: boolean },
 ): readonly Mark[] {
-  const { grid, source, isCovered, number } = given;
+  const { grid, source } = given;
   const { art, density, record: slot } = grid;
   const { k, small } = art;
   const { key, record, isDelivered } = fetch;
@@ -206,7 +203,7 @@ function carrierMarks(
   // A fetch that is wider than its slot begins where the slot does. At the edge of a row, it ends at its wire.
   const from = way[stop].x;
   const x = from + (isAtEdge ? low - size.width : Math.max(0, size.width - grid.pitch + 4 * k)) / 2;
-  const placing = { ...way[stop], x, way, stop, opacity: isCovered ? 0 : 1 };
+  const placing = { ...way[stop], x, way, stop, opacity: given.isCovered ? 0 : 1 };
   const target = isDelivered
     ? undefined
     : targetOf(fetch, size, { testId: 'fetch', order: ORDER.message, group: 'messages' });
@@ -221,13 +218,7 @@ function carrierMarks(
       ...look,
     },
   );
-  const beside = {
-    key: `${key} count`,
-    x: x - size.width / 2 - small,
-    y: placing.y + Math.sign(placing.y - source.y) * 10 * k,
-  };
-  const counted = number > 1 && !isCovered ? [count(art, beside, number)] : [];
-  if (record === null) return [carrier, ...counted];
+  if (record === null) return [carrier];
   const inset = isDelivered || stop === 3 ? 0 : Math.min(8 * k, size.height / 6);
   const copy = { width: size.width - inset, height: size.height - inset };
   const original = {
@@ -238,7 +229,6 @@ function carrierMarks(
   };
   return [
     carrier,
-    ...counted,
     copyMark(
       art,
       { key: `${key} copy ${fetch.offset}`, ...placing, enters: original },

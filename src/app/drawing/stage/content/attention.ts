@@ -28,6 +28,13 @@ export function pointedAt(
   return isStop && !isOverview ? frame.subject.highlights : [];
 }
 
+/** Whether free play rests at the frame that a step of its story shows. */
+export function isFreeStep({ frame: { staging, summary, index }, isStop }: Keyframe): boolean {
+  return (
+    isStop && staging.use === 'free play' && summary?.isStep === true && summary.frame === index
+  );
+}
+
 export function isIntroduced({ staging }: FrameData, highlight: Highlight): boolean {
   return !staging.withheld.includes(highlight);
 }

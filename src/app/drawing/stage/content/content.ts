@@ -196,6 +196,8 @@ export interface Fetch extends Traveller {
   readonly offset: Offset;
   /** What a response without records says, such as ✗. Null for a request. */
   readonly sign: string | null;
+  /** Whether it is parked at its receiver, or waits for a paused one. */
+  readonly isWaiting: boolean;
 }
 
 export interface Request extends Traveller {

@@ -171,6 +171,7 @@ function fetchOf(flight: Flight, frame: FrameData): Fetch {
     ...traveller,
     offset: fetchOffsetOf(flight, frame.view),
     sign: isRejected ? '✗' : traveller.isResponse ? answer : null,
+    isWaiting: flight.state === 'waiting' || (flight.state === 'held' && !traveller.isResponse),
   };
 }
 

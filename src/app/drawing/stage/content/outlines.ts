@@ -2,7 +2,8 @@
 import type { BrokerId } from '#core/ids';
 import type { Highlight } from '#core/subject';
 import type { FrameData } from '#worker/protocol/index';
-import { isIntroduced } from './attention';
+import type { Keyframe } from '../motion/keyframe';
+import { isFreeStep, isIntroduced, pointedAt, type Attention } from './attention';
 import type { Row, RuleCard } from './content';
 import { pendingChanges } from './replicas';
 
@@ -30,15 +31,20 @@ function namedIn({ event, rule: { verdict, decider, checks } }: FrameData): read
 /** A row that the rule card is about has the card's colour. In a lesson, the author's subject says which rows may have an outline. */
 export function outlined(
   rows: readonly Row[],
-  frame: FrameData,
-  { pointed: [highlight], rule }: { pointed: readonly Highlight[]; rule: RuleCard | null },
+  keyframe: Keyframe,
+  attention: Attention,
+  rule: RuleCard | null,
 ): readonly Row[] {
-  const { view, subject, staging, asked } = frame;
-  const isFreeStep = staging.use === 'free play' && subject.isNamed;
-  const subjects = highlight !== undefined && OF_ROWS.includes(highlight) ? subject.brokers : [];
-  const isTold = highlight !== undefined && rule !== null && asked === undefined;
-  const named = (isTold ? namedIn(frame) : []).filter(
-    (broker) => isFreeStep || subjects.includes(broker) || frame.rule.verdict.kind === 'rejects',
+  const { frame } = keyframe;
+  const { view, subject, asked } = frame;
+  const [highlight] = pointedAt(keyframe, attention);
+  const isFree = isFreeStep(keyframe);
+  const isOfRows =
+    highlight !== undefined && (OF_ROWS.includes(highlight) || (isFree && highlight === 'network'));
+  const subjects = isOfRows ? subject.brokers : [];
+  const isRejection = highlight !== undefined && frame.rule.verdict.kind === 'rejects';
+  const named = (rule !== null && asked === undefined ? namedIn(frame) : []).filter(
+    (broker) => isFree || isRejection || subjects.includes(broker),
   );
   const unusual = rows.filter(
     ({ broker, status }) =>

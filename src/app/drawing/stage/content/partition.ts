@@ -30,7 +30,7 @@ export function contentOf(keyframe: Keyframe, slots: number, attention: Attentio
   const rule = ruleCardOf({ ...keyframe, flights }, attention);
   return {
     ...cards,
-    rows: outlined(rowsOf(frame, window), frame, { pointed: pointedAt(keyframe, attention), rule }),
+    rows: outlined(rowsOf(frame, window), keyframe, attention, rule),
     window,
     isr: isrTag(frame),
     rule,
