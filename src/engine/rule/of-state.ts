@@ -78,11 +78,11 @@ const ANY_REPLICA: Candidates = { name: 'any replica available' };
 
 /** The replicas that can be elected without an unclean election. The ELR counts only if the ISR is empty. */
 function candidatesOf({ isr, eligibleLeaderReplicas, lastKnownLeader }: PartitionView): Candidates {
-  if (isr.length > 0) return { name: 'in-sync replica available', brokers: isr };
+  if (isr.length > 0) return { name: 'in-sync replicas', brokers: isr };
   const elr = eligibleLeaderReplicas ?? [];
   return elr.length > 0 || lastKnownLeader === null
-    ? { name: 'eligible replica available', brokers: elr }
-    : { name: 'last known leader available', brokers: [lastKnownLeader] };
+    ? { name: 'eligible replicas', brokers: elr }
+    : { name: 'last known leader', brokers: [lastKnownLeader] };
 }
 
 /** Why a broker that still acts as the leader is not the leader; null if there is no such broker. */

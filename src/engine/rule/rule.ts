@@ -26,7 +26,7 @@ export interface Relation {
 export interface Condition {
   readonly name: string;
   readonly broker?: BrokerId;
-  /** The brokers of which one must meet the condition. */
+  /** Present if the question is whether one of these brokers is available. `name` then names the set. */
   readonly brokers?: readonly BrokerId[];
   readonly isMet: boolean;
 }

@@ -59,8 +59,7 @@ export function labelText(labelled: Term | Condition): string {
   const { name, broker } = labelled;
   const own = nameIn(labels(), name);
   const label = own === name ? operandName(name) : own;
-  if ('brokers' in labelled && labelled.brokers.length > 0)
-    return t().amongBrokers(label, brokersNamed(labelled.brokers));
+  if ('brokers' in labelled) return t().available(label, braces(labelled.brokers));
   if (broker === undefined) return label;
   if (name === 'known position') return t().position(broker);
   return 'value' in labelled

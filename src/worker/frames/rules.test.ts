@@ -220,13 +220,14 @@ function agrees(rule: Rule, { event, before, after }: Frame): boolean {
 
 /** A replica is called available only if the partition changes at once, or waits for the periodic unclean election. */
 function checkCandidates(run: TrackHandle, frame: Frame, rule: Rule, about: string): void {
-  const { nowMs, controller } = frame.after.view;
+  const { nowMs, controller, partition } = frame.after.view;
   const track = defined(eachPartition(run)[rule.partition]);
   const { view } = track.frame(run.rows.nowMs.lastIndexOf(nowMs)).after;
   const isCalledAvailable = defined(rule.checks[0]).isMet;
   if (!isCalledAvailable || controller?.uncleanLeaderElection === true) return;
   const registrations = [view.controller, controller].map((each) => JSON.stringify(each?.brokers));
-  expect(view.partition.leader !== null || new Set(registrations).size > 1, about).toBe(true);
+  const isElected = view.partition.leaderEpoch > partition.leaderEpoch;
+  expect(isElected || new Set(registrations).size > 1, about).toBe(true);
 }
 
 function checkRule(run: TrackHandle, index: number, rule: Rule): void {

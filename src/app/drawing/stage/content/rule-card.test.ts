@@ -74,6 +74,12 @@ describe('while a step plays', () => {
   });
 });
 
+test('a question about the ISR that is still to come hides only MiniKafka’s conditions', async () => {
+  const frames = await framesOf('undetected-divergence');
+  const frame = defined(frames.find(({ isIsrAsked }) => isIsrAsked));
+  expect(cardsTo(frames, frame).at(-1)?.verdict).toBe('Acknowledge the write');
+});
+
 test('a deposed leader’s proposal names the broker', async () => {
   const frames = await framesOf('deposed-leader-is-fenced');
   const frame = defined(frames.find(({ event }) => event.type === 'IsrChangeProposed'));
@@ -103,12 +109,12 @@ describe('without a leader', () => {
     [
       'the ELR is down',
       [...ALL_DOWN, start(3), wait],
-      ['Eligible replica available (brokers 1 and 2)? No', 'Unclean election allowed? No'],
+      ['Eligible replicas {1, 2} available? No', 'Unclean election allowed? No'],
     ],
     [
       'an unclean shutdown has left one broker in the ELR',
       [crash(3), wait, crash(2), wait, crash(1), wait, start(2), wait],
-      ['Eligible replica available (broker 1)? No', 'Unclean election allowed? No'],
+      ['Eligible replicas {1} available? No', 'Unclean election allowed? No'],
     ],
     ['every replica is down', [unclean, ...ALL_DOWN], ['Any replica available? No']],
     [
@@ -129,12 +135,12 @@ describe('without a leader', () => {
     const cards = stepsIn(await framesOf('last-known-leader')).map(
       (frame) => ruleCardOf({ frame, flights: [], isStop: true }, {})?.lines[0]?.text,
     );
-    expect(cards).toContain('Last leader available (broker 1)? No');
+    expect(cards).toContain('Last known leader {1} available? No');
   });
 
   test('the card names the last member of the ISR in a version without the ELR', async () => {
     expect(await linesAfter('last-isr-member-without-elr', ALL_DOWN)).toEqual([
-      'ISR member available (broker 1)? No',
+      'In-sync replicas {1} available? No',
       'Unclean election allowed? No',
     ]);
   });

@@ -74,8 +74,7 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
   const { kind } = decision.verdict;
   if (!canState(frame, decision) || (kind === 'lost' && frame.hidesLoss === true)) return null;
   if (frame.asked !== undefined && !questionsHelpedBy(decision).includes(frame.asked)) return null;
-  const known =
-    frame.isIsrAsked === true && decision.decider === 'cluster' ? 0 : (evaluated ?? Infinity);
+  const known = frame.isIsrAsked === true && hasConditions(decision) ? 0 : (evaluated ?? Infinity);
   const isOpen =
     frame.asked !== undefined || checked?.isOpen === true || known < decision.checks.length;
   const values = valuesOf(decision, { known, isOpen, hasMinimum: isAbout(frame, 'minIsr') });
