@@ -17,8 +17,8 @@ export const CONTROL_KINDS = [
 
 export type ControlKind = (typeof CONTROL_KINDS)[number];
 
-/** The thing on the stage that a group of controls belongs to. `calls` is the area under MiniKafka's brokers. */
-export type ControlledThing = `broker ${BrokerId}` | 'controller' | 'producer' | 'isr' | 'calls';
+/** The thing on the stage that a group of controls belongs to. */
+export type ControlledThing = `broker ${BrokerId}` | 'controller' | 'producer' | 'isr';
 
 export function linkControlId(one: EndPoint, other: EndPoint): string {
   return `link ${[one, other].map(String).sort().join(' ')}`;

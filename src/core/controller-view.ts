@@ -23,6 +23,8 @@ export interface ControllerView {
   readonly meters: ControllerMeters;
   /** unclean.leader.election.enable, as the controller reads it. */
   readonly uncleanLeaderElection: boolean;
+  /** Whether that setting has any effect. KRaft ignored it before Kafka 3.9. */
+  readonly heedsUncleanSetting: boolean;
   /** Whether a fenced or stopping broker is barred from leading and from joining the ISR. Older Kafka versions allow both. */
   readonly excludesFenced: boolean;
   /** The end offset of the metadata log, exclusive. */

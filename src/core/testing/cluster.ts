@@ -112,6 +112,7 @@ export function clusterView(picture: ClusterPicture): ClusterView {
       state: 'running',
       meters: { uncleanElections: 0, elrElections: 0 },
       uncleanLeaderElection: false,
+      heedsUncleanSetting: true,
       excludesFenced: true,
       metadataOffset: 0,
       sessionTimeoutMs: 9_000,

@@ -61,7 +61,7 @@ export function noLeader(view: ClusterView<LogEnd>, leaving: BrokerId | null = n
   const available = controller.brokers
     .flatMap(({ brokerId, fenced, shuttingDown }) => (fenced || shuttingDown ? [] : brokerId))
     .filter((id) => id !== leaving && replicas.includes(id) && !inOfflineLogDir.includes(id));
-  const isUnclean = controller.uncleanLeaderElection;
+  const isUnclean = controller.uncleanLeaderElection && controller.heedsUncleanSetting;
   const { name, brokers } = isUnclean ? ANY_REPLICA : candidatesOf(partition);
   const isMet = available.some((id) => brokers?.includes(id) ?? true);
   const candidates = { name, ...(brokers && { brokers }), isMet };

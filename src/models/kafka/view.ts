@@ -219,6 +219,7 @@ function controllerView(state: KafkaState): ControllerView {
     state: process,
     meters,
     uncleanLeaderElection,
+    heedsUncleanSetting: settings.behaviour.uncleanElectionSetting,
     excludesFenced: eligibilityCheck && (lastKnownLeaderAlive || !eligibleLeaderReplicas),
     metadataOffset: image.offset,
     sessionTimeoutMs: sessionMs,

@@ -36,7 +36,7 @@ export function controlPlaces(
       },
     };
   });
-  const order = ['producer', 'isr', 'broker', 'controller', 'calls'];
+  const order = ['producer', 'isr', 'broker', 'controller'];
   const rank = ({ key }: ControlPlace): number => order.findIndex((name) => key.startsWith(name));
   return places.sort((one, other) => rank(one) - rank(other));
 }

@@ -28,7 +28,6 @@ import {
   type MenuItem,
 } from './menu-item';
 import t from '#texts/action-menu';
-import messages from '#texts/message-label';
 import { isReassigning } from './reassignment';
 import { voterMenus, zoneMenus } from './zone-menu';
 
@@ -267,7 +266,7 @@ function messageMenu(message: MessageView['id'], view: ClusterView<LogEnd>): Men
     commandItem(
       t().hold,
       { type: 'delayMessage', message, ms: null },
-      unless(!isHeld, messages().isAlreadyHeld),
+      unless(!isHeld, t().isAlreadyHeld),
     ),
     commandItem(t().drop, { type: 'dropMessage', message }),
   ];

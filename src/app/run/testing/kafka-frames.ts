@@ -86,6 +86,7 @@ function frameFrom(picture: KafkaSnapshot): FrameData {
         state: 'running',
         meters: { uncleanElections: 0, elrElections: 0 },
         uncleanLeaderElection: false,
+        heedsUncleanSetting: true,
         excludesFenced: true,
         metadataOffset: 4,
         sessionTimeoutMs: 9_000,

@@ -111,19 +111,19 @@ const wide: Artboard = {
   rail: null,
   request: { width: 124, height: 50 },
   cluster: {
-    rows: box(16, 96, 1248, 454),
+    rows: box(16, 96, 1248, 440),
     headWidth: 222,
     cards: {
-      producer: box(16, 576, 336, 53),
-      consumer: box(16, 635, 336, 51),
-      rule: box(364, 576, 642, 110),
-      controller: box(1018, 576, 246, 110),
+      producer: box(16, 572, 336, 54),
+      consumer: box(16, 632, 336, 54),
+      rule: box(364, 572, 642, 114),
+      controller: box(1018, 572, 246, 114),
     },
     withControls: {
-      producer: box(186, 576, 304, 53),
-      consumer: box(186, 635, 304, 51),
-      rule: box(500, 576, 512, 110),
-      controller: box(1022, 576, 242, 110),
+      producer: box(186, 572, 304, 54),
+      consumer: box(186, 632, 304, 54),
+      rule: box(500, 572, 512, 114),
+      controller: box(1022, 572, 242, 114),
     },
   },
 };

@@ -33,7 +33,7 @@ import { ruleMarks } from './rule-card';
 import { linkSign, type CardBoxes } from './wires';
 
 /** Where the producer's controls stand, beside its card. */
-const PRODUCER_CONTROLS = { x: 20, y: 577, width: 152, height: 108 };
+const PRODUCER_CONTROLS = { x: 20, y: 575, width: 152, height: 108 };
 
 export function clusterPicture(
   content: ClusterContent,

@@ -1,7 +1,7 @@
 /** A broker's row with its number, name and status. The stage and the cluster view share it. */
 import { thingOf } from '#core/control';
 import t from '#texts/stage';
-import type { Box, Point } from '../../../ui/layout/geometry';
+import { boxAt, type Box, type Point } from '../../../ui/layout/geometry';
 import { shortenText } from '../../../ui/layout/text';
 import type { Head } from '../content/content';
 import {
@@ -15,7 +15,7 @@ import {
   pending,
 } from '../marks/brokers';
 import type { ControlPlace, Mark } from '../marks/mark';
-import { fontOf, inkOf, text, widthOf } from '../marks/shapes';
+import { centred, fontOf, inkOf, rect, text, widthOf, type Shape } from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { CONTROL, ORDER, targetOf, type ControlNeeds } from './picture';
 import { BESIDE, type Grid } from './rows';
@@ -76,13 +76,20 @@ export function headMarks(
           text(status.text, { x, y: y + title * 0.58 }, body, statusLook),
         ]
       : [text(isUsual ? name : status.text, { x, y }, body, isUsual ? nameLook : statusLook)];
+  const shapes: Shape[] = [...lines];
   if (hasZone && lines[0]?.text === name) {
-    const words = shortenText(zone, { room: zoneRoom, font: fontOf({ size: small, weight: 500 }) });
-    lines.push(
-      text(words, { x: x + widthOf(name, lines[0].size) + 6 * k, y: lines[0].y + 1 }, small, {
-        fill: 'ink2',
-        weight: 500,
-      }),
+    const words = shortenText(zone, {
+      room: zoneRoom - 12 * k,
+      font: fontOf({ size: small, weight: 700 }),
+    });
+    const size = {
+      width: Math.max(1.4 * small, widthOf(words, small) + 12 * k),
+      height: 1.4 * small,
+    };
+    const centre = { x: x + widthOf(name, lines[0].size) + 8 * k + size.width / 2, y: lines[0].y };
+    shapes.push(
+      rect(boxAt(centre, size), 6 * k, { fill: 'accent-bg' }),
+      centred(words, centre, small, 'accent'),
     );
   }
   const { side, gap } = CONTROL;
@@ -117,7 +124,7 @@ export function headMarks(
       ? [
           pausedSign(
             art,
-            at('paused', { x: middle.x + radius * 0.72, y: middle.y + radius * 0.78 }),
+            at('paused', { x: middle.x + radius * 0.87, y: middle.y + radius * 0.74 }),
             radius * 0.45,
           ),
         ]
@@ -133,7 +140,7 @@ export function headMarks(
         }),
         ...(hasControls && { control }),
       },
-      room > 4 * small ? lines : [],
+      room > 4 * small ? shapes : [],
     ),
   ];
 }

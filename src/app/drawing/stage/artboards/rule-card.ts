@@ -5,6 +5,7 @@
  *     broker 3's lag  lag limit   →   Remove broker 3 from the ISR
  *                                     replica.lag.time.max.ms
  */
+import { chunk } from 'es-toolkit';
 import { series } from '#i18n/words';
 import { clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import type { RuleCard } from '../content/content';
@@ -55,7 +56,13 @@ export function ruleMarks(rule: RuleCard, box: Box, art: Artboard): readonly Mar
   });
   return [
     card(art, { ...at('card'), target }, { box: own, tone }),
-    label(art, at('values'), (terms.length > 0 ? termShapes : lineShapes)(rule, left, art)),
+    label(
+      art,
+      at('values'),
+      terms.length > 0
+        ? termShapes(rule, left, art)
+        : columnsOf(rule, left, art).flatMap((column) => lineShapes(column.rule, column.room, art)),
+    ),
     label(
       art,
       at('verdict'),
@@ -101,6 +108,18 @@ function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Ar
         : []),
     ];
   });
+}
+
+/** A roomy card has the facts about more than three brokers in two columns. */
+function columnsOf(rule: RuleCard, room: Box, { isRoomy }: Artboard) {
+  const { lines } = rule;
+  if (!isRoomy || lines.length <= 3 || lines.some(({ broker }) => broker === undefined))
+    return [{ rule, room }];
+  const width = room.width / 2;
+  return chunk(lines, Math.ceil(lines.length / 2)).map((own, at) => ({
+    rule: { ...rule, lines: own },
+    room: { ...room, x: room.x + at * width, width },
+  }));
 }
 
 /** As many lines as fit, or one in several. */

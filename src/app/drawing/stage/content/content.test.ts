@@ -23,6 +23,46 @@ test('a disconnected follower names its link, and the rule card says what follow
   expect(rule?.verdict).toBe('Broker 3 cannot fetch');
 });
 
+test('in random runs, a step outlines the brokers that its verdict names, in the rule card’s colour', async () => {
+  const runs = await Promise.all(range(1, 7).map((seed) => sandboxFrames(3 + (seed % 3), seed)));
+  const outlines = runs.flatMap(stepsIn).flatMap((frame) => {
+    const { rows, rule } = contentAt(frame);
+    const [, named] = /^(?:Remove|Add|Elect) broker (\d)(?: |$)/.exec(rule?.verdict ?? '') ?? [];
+    const row = rows.find(({ broker }) => `${broker}` === named);
+    return row === undefined ? [] : [row.outline === rule?.tone || row.outline === 'pending'];
+  });
+  expect(new Set(outlines)).toEqual(new Set([true]));
+});
+
+test('in random runs, every follower that the high watermark waits for has a bar', async () => {
+  const runs = await Promise.all(range(1, 7).map((seed) => sandboxFrames(3 + (seed % 3), seed)));
+  const hasBar = runs.flatMap(stepsIn).flatMap((frame) => {
+    const leader = contentAt(frame).rows.find(({ crown }) => crown === 'leader');
+    const own = frame.view.brokers.find(({ brokerId }) => brokerId === leader?.broker);
+    return (own?.internals?.maximalIsr ?? [])
+      .filter(
+        (broker) => broker !== leader?.broker && frame.view.partition.replicas.includes(broker),
+      )
+      .map((broker) => leader?.bars.some(({ follower }) => follower === broker));
+  });
+  expect(new Set(hasBar)).toEqual(new Set([true]));
+});
+
+test('a crashed follower keeps its bar until it has left the ISR, and then has a full session ring', async () => {
+  const commands: Command[] = [
+    { type: 'crash', node: 3 },
+    { type: 'advanceClock', ms: 12_000 },
+  ];
+  const frames = await framesOf('dead-follower', { commands, isFreePlay: true });
+  const crashed = contentAt(defined(frames.find(({ event }) => event.type === 'NodeChanged')));
+  expect(crashed.rows[0]?.followers).toEqual([2, 3]);
+  const removed = contentAt(defined(frames.find(({ rule }) => rule.verdict.kind === 'removes')));
+  expect(removed.links.flatMap(({ broker, silence }) => (silence === 1 ? broker : []))).toEqual([
+    3,
+  ]);
+  expect(contentAt(defined(frames.at(-1))).rows[0]?.followers).toEqual([2]);
+});
+
 test('a question hides a rule that is about something else', async () => {
   const frame = defined((await framesOf('dead-follower'))[0]);
   expect(contentAt({ ...frame, asked: 'highWatermark' }).rule?.verdict).toBe('?');

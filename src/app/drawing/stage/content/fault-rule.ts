@@ -1,6 +1,7 @@
 /** The rule card of a step about a fault, in which nothing is decided yet. It says what follows from the fault. */
 import t from '#texts/rule-card';
 import type { Keyframe } from '../motion/keyframe';
+import { isFreeStep } from './attention';
 import type { RuleCard } from './content';
 import { absenceOf } from './controller';
 import { describeFault, faultsOf, followerOn } from './faults';
@@ -12,11 +13,9 @@ function consequence(text: string, verdict: string, who = t().consequence): Rule
 }
 
 /** Null unless free play rests at a step, where the card would otherwise show how the high watermark is computed. */
-export function faultRuleOf({ frame, isStop }: Keyframe): RuleCard | null {
-  const { view, subject, event, cluster, staging, summary, index, rule, asked } = frame;
-  const isFreeStep =
-    isStop && staging.use === 'free play' && summary?.isStep === true && summary.frame === index;
-  if (!isFreeStep || rule.verdict.kind !== 'highWatermark') return null;
+export function faultRuleOf(keyframe: Keyframe): RuleCard | null {
+  const { view, subject, event, cluster, rule, asked } = keyframe.frame;
+  if (!isFreeStep(keyframe) || rule.verdict.kind !== 'highWatermark') return null;
   if (cluster !== undefined || asked !== undefined) return null;
   const absence = absenceOf(view);
   const isOfController = event.type === 'NodeChanged' && event.node === 'controller';

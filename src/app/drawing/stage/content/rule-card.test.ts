@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { COURSE } from '#content/course/order';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
+import { noLeader } from '#engine/rule/of-state';
 import type { FrameData } from '#worker/protocol/index';
 import { keyframeAt } from '../motion/keyframe';
 import { framesOf, stepsIn } from '../testing/frames';
@@ -136,6 +137,19 @@ describe('without a leader', () => {
       (frame) => ruleCardOf({ frame, flights: [], isStop: true }, {})?.lines[0]?.text,
     );
     expect(cards).toContain('Last known leader {1} available? No');
+  });
+
+  test('a version that ignores unclean.leader.election.enable allows no unclean election', async () => {
+    const frames = await framesOf('dead-follower', {
+      commands: [...ALL_DOWN, start(3), wait, unclean, wait],
+      isFreePlay: true,
+    });
+    const { view } = defined(frames.at(-1));
+    const controller = { ...defined(view.controller), heedsUncleanSetting: false };
+    expect(noLeader({ ...view, controller }).checks.at(-1)).toEqual({
+      name: 'unclean election allowed',
+      isMet: false,
+    });
   });
 
   test('the card names the last member of the ISR in a version without the ELR', async () => {

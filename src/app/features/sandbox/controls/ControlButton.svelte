@@ -69,6 +69,9 @@
   .icon:not(:hover) {
     border-color: transparent;
   }
+  .icon:not(:hover, .repair, [aria-disabled='true']) svg {
+    stroke: var(--ink2);
+  }
   svg {
     flex: none;
     width: 1.15em;

@@ -23,7 +23,7 @@ export function incidentArtboard(brokers: number, phone: boolean): Artboard {
     height: (40 + 76 * Math.max(3, brokers)) * k + (phone ? 30 : 50),
   };
   const y = rows.y + rows.height + 22 * k;
-  const rule = cards?.rule ? { ...cards.rule, y } : null;
+  const rule = cards?.rule ? { ...cards.rule, y, height: phone ? cards.rule.height : 108 } : null;
   const [density] = densities;
   // A status such as “Unclean election” is longer than any in a run.
   const trackX = art.track.x + 28 * k;
