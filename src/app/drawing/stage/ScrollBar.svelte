@@ -100,4 +100,10 @@
     stroke: var(--focus, var(--accent));
     stroke-width: 3;
   }
+  /* At rest, the bar would seem to mark some offsets. */
+  @media (hover: hover) {
+    :global(:not(:hover, :focus-within) > svg.stage [data-mark='scrollBar']) {
+      visibility: hidden;
+    }
+  }
 </style>

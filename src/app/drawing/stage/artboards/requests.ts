@@ -2,6 +2,7 @@
 import {
   intersects,
   boxAt,
+  clamp,
   square,
   type Box,
   type Point,
@@ -176,10 +177,10 @@ export function requestMarks(
           art,
           {
             key: `${request.key} count`,
-            x: Math.min(
-              box.x + box.width - (request.card ? 16 : box.width / 2),
-              art.width - 1.4 * art.small,
-            ),
+            x: clamp(box.x + box.width - (request.card ? 16 : box.width / 2), {
+              min: 1.4 * art.small,
+              max: art.width - 1.4 * art.small,
+            }),
             y: box.y - art.small * (request.card ? 0.4 : 0.75),
           },
           number,

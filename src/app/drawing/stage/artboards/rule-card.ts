@@ -122,7 +122,6 @@ function columnsOf(rule: RuleCard, room: Box, { isRoomy }: Artboard) {
   }));
 }
 
-/** As many lines as fit, or one in several. */
 function lineShapes(
   { lines, verdict }: RuleCard,
   room: Box,
@@ -131,21 +130,18 @@ function lineShapes(
   const size =
     lines.length === 1 ? body + 2 * k : lines.length <= 3 && verdict === null ? body : small;
   const pitch = 1.36 * size;
-  const most = Math.floor((room.height - 6 * k) / pitch);
   const x = room.x + 6 * k;
   const indent = lines.some(({ broker }) => broker !== undefined) ? 1.8 * size : 0;
   const width = room.width - indent;
   const middle = room.x + room.width / 2;
   const isCentred = lines.length === 1 && indent === 0;
-  const rows = lines
-    .flatMap((line) =>
-      wrapped(line.text, { room: width, size, weight: 600 }).map((words, at) => ({
-        ...line,
-        text: words,
-        isFirst: at === 0,
-      })),
-    )
-    .slice(0, most);
+  const rows = lines.flatMap((line) =>
+    wrapped(line.text, { room: width, size, weight: 600 }).map((words, at) => ({
+      ...line,
+      text: words,
+      isFirst: at === 0,
+    })),
+  );
   return rows.flatMap(({ text: words, tone, broker, isFirst }, at) => {
     const y = room.height / 2 + (at - (rows.length - 1) / 2) * pitch;
     return [
