@@ -140,7 +140,10 @@ function highWatermarkOf(
 }
 
 /** Whether a broker's session has expired, which the controller notices at its next check. Null if the controller tracks no session. */
-function sessionCheck({ controller, nowMs }: ClusterView<LogEnd>, broker: BrokerId): Check | null {
+export function sessionCheck(
+  { controller, nowMs }: ClusterView<LogEnd>,
+  broker: BrokerId,
+): Check | null {
   const endsMs = controller?.brokers.find(({ brokerId }) => brokerId === broker)?.sessionEndsMs;
   if (controller?.state !== 'running' || typeof endsMs !== 'number') return null;
   const limitMs = controller.sessionTimeoutMs;

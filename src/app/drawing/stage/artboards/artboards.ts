@@ -41,15 +41,15 @@ export interface Artboard extends Scale, Size {
   readonly cards: Cards | null;
   readonly rows: Box;
   readonly tallestRow: number;
-  /** How far the offsets' numbers stand above the first row. */
+  /** How far the offsets' numbers stand above a first row that has a tag. */
   readonly ruler: number;
   /** These count from the rows' left edge. */
   readonly head: { readonly x: number; readonly radius: number; readonly textX: number };
   readonly track: { readonly x: number; readonly width: number; readonly slots: number };
-  /** Beside the tracks: the sign of a follower's link, the lanes to the leader and to other brokers, and the leader epoch. */
+  /** Beside the tracks: the sign of a follower's link, the lanes of the fetches' wires, and the leader epoch. */
   readonly gutter: {
     readonly signX: number;
-    readonly lanes: readonly [toLeader: number, other: number];
+    readonly lanes: readonly number[];
     readonly epochX: number;
   };
   /** For up to three brokers, for four, and for more. */
@@ -91,23 +91,23 @@ const wide: Artboard = {
   title: 21,
   isRoomy: true,
   cards: {
-    producer: box(16, 80, 184, 400),
-    consumer: box(16, 586, 184, 100),
-    rule: box(248, 586, 1016, 100),
-    controller: box(1128, 80, 136, 478),
+    producer: box(16, 52, 180, 428),
+    consumer: box(16, 586, 180, 100),
+    rule: box(242, 586, 1024, 100),
+    controller: box(1132, 52, 134, 506),
   },
-  rows: box(260, 80, 700, 478),
+  rows: box(254, 80, 712, 478),
   tallestRow: 152,
-  ruler: 51,
+  ruler: 53,
   head: { x: 42, radius: 25, textX: 78 },
   track: { x: 230, width: 372, slots: 6 },
-  gutter: { signX: 619, lanes: [640, 649], epochX: 673 },
+  gutter: { signX: 617, lanes: [636, 645, 654, 663], epochX: 686 },
   densities: [
     { bar: 28, gap: 12, pad: 12, tag: 30, hasTwoLeaders: true },
     { bar: 26, gap: 10, pad: 10, tag: 28, hasTwoLeaders: true, inRows: WIDE_LOW_ROWS },
     { bar: 22, gap: 8, pad: 8, tag: 25, inRows: WIDE_LOW_ROWS },
   ],
-  busX: 224,
+  busX: 220,
   rail: null,
   request: { width: 124, height: 50 },
   cluster: {
@@ -144,17 +144,17 @@ const slide: Artboard = {
   title: 23,
   isRoomy: true,
   cards: {
-    producer: box(14, 68, 206, 344),
+    producer: box(14, 42, 206, 370),
     consumer: box(14, 421, 206, 100),
     rule: box(256, 421, 1010, 100),
-    controller: box(1124, 68, 142, 334),
+    controller: box(1124, 42, 142, 360),
   },
   rows: box(266, 68, 680, 334),
   tallestRow: 110,
   ruler: 48,
   head: { x: 40, radius: 25, textX: 76 },
   track: { x: 242, width: 342, slots: 5 },
-  gutter: { signX: 600, lanes: [620, 629], epochX: 653 },
+  gutter: { signX: 599, lanes: [618, 626, 634], epochX: 656 },
   densities: [
     { bar: 25, gap: 9, pad: 10, tag: 30, hasTwoLeaders: true },
     { bar: 18, gap: 6, pad: 7, tag: 26, inRows: SLIDE_LOW_ROWS },

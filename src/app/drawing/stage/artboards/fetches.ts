@@ -19,18 +19,39 @@ import { rowOf, type Grid, type PlacedRow } from './rows';
 
 type Way = readonly [home: Point, lane: Point, turn: Point, dock: Point];
 
-function wayOf(follower: PlacedRow, source: PlacedRow, offset: number, grid: Grid): Way {
-  const x = grid.left + grid.art.gutter.lanes[source.isMain ? 0 : 1];
-  const barY = source.barYs.get(follower.broker);
-  // A broker that does not lead has no bars, so a fetch stops at the edge of its row.
-  const inset = Math.min(14 * grid.art.k, source.base / 4);
-  const y = barY ?? (follower.y > source.y ? bottomOf(source.box) - inset : source.box.y + inset);
-  return [
-    { x: grid.slotX(follower.next), y: follower.y },
-    { x, y: follower.y },
-    { x, y },
-    { x: barY === undefined ? x : grid.slotX(offset), y },
-  ];
+/** The y at which a follower's wire meets its source. A broker that does not lead has no bars, so a fetch stops at the edge of its row. */
+function dockY(follower: PlacedRow, source: PlacedRow, { k }: Artboard): number {
+  const inset = Math.min(14 * k, source.base / 4);
+  const edge = follower.y > source.y ? bottomOf(source.box) - inset : source.box.y + inset;
+  return source.barYs.get(follower.broker) ?? edge;
+}
+
+/** Each fetched link with its lane. A shorter wire lies further in. The last lane takes all that remain, and those without a bar. */
+function lanesOf({ links }: Content, grid: Grid) {
+  const { lanes } = grid.art.gutter;
+  const spans = links.flatMap((link) => {
+    const [follower, source] = [rowOf(grid, link.broker), rowOf(grid, link.peer)];
+    if (!link.isFetched || follower === undefined || source === undefined) return [];
+    const y = dockY(follower, source, grid.art);
+    return {
+      link,
+      follower,
+      source,
+      y,
+      top: Math.min(y, follower.y),
+      bottom: Math.max(y, follower.y),
+      lane: -1,
+    };
+  });
+  for (const span of sort(spans, ({ top, bottom }) => bottom - top)) {
+    const beside = spans.filter(({ top, bottom }) => top <= span.bottom && bottom >= span.top);
+    const free = 1 + Math.max(...beside.map(({ lane }) => lane));
+    span.lane = Math.min(
+      lanes.length - 1,
+      span.source.barYs.has(span.link.broker) ? free : Infinity,
+    );
+  }
+  return spans.map((span) => ({ ...span, x: grid.left + (lanes[span.lane] ?? 0) }));
 }
 
 /** The copy that a request or response carries. It lies over its carrier, and a batch is a stack. */
@@ -58,22 +79,13 @@ export function copyMark(
   return { ...copy, layer: LAYERS.indexOf('copies'), shapes: [...under, ...copy.shapes] };
 }
 
-/** The wires share their lane, where a busy one lies on top, and a faulty one under the others. */
 export function fetchMarks(
   content: Content,
   grid: Grid,
 ): { marks: readonly Mark[]; wires: ReadonlyMap<number, readonly Point[]> } {
   const { art } = grid;
   const wires = new Map<number, readonly Point[]>();
-  const links = sort(
-    content.links.filter(({ isFetched }) => isFetched),
-    ({ state, isIdle }) => (state === 'open' || state === 'slow') && !isIdle,
-    ({ broker }) =>
-      content.fetches.some((each) => each.requester === broker && each.record !== null),
-  );
-  const marks = links.flatMap((link) => {
-    const [follower, source] = [rowOf(grid, link.broker), rowOf(grid, link.peer)];
-    if (follower === undefined || source === undefined) return [];
+  const marks = lanesOf(content, grid).flatMap(({ link, follower, source, x, y }) => {
     // Records that were just truncated still lie in the slot from which the next fetch leaves.
     const hasSlot = follower.records.every(({ state }) => state !== 'truncated');
     // While the user has scrolled back, the ends of the logs are out of view.
@@ -87,12 +99,17 @@ export function fetchMarks(
     );
     const [fetch] = own;
     const known = source.bars.find((bar) => bar.follower === link.broker)?.to ?? null;
-    const way = wayOf(follower, source, fetch?.offset ?? known ?? Infinity, grid);
+    const hasBar = source.barYs.has(link.broker);
+    const way: Way = [
+      { x: grid.slotX(follower.next), y: follower.y },
+      { x, y: follower.y },
+      { x, y },
+      { x: hasBar ? grid.slotX(fetch?.offset ?? known ?? source.next) : x, y },
+    ];
     const [home, lane, turn, dock] = way;
     const hasHome = isInView && follower.note === null && follower.state !== 'down';
     const edge = grid.edgeX(Infinity);
     const start = { ...home, x: hasHome ? home.x + grid.record.width / 2 : edge };
-    const hasBar = source.barYs.has(link.broker);
     const end = hasBar ? { ...dock, x: dock.x - grid.pitch / 2 + 9 * art.k } : dock;
     // A fetch that cannot leave takes the place of its slot.
     const isBlocked = own.some(
@@ -112,6 +129,7 @@ export function fetchMarks(
         state: link.state,
         isIdle: link.isIdle,
         busy: colour,
+        isQuiet: link.state === 'open' && colour === undefined,
       }),
       ...(hasBar ? [] : [port(art, at('fetch port', dock), null)]),
       ...(hasHome && hasSlot && !isBlocked
@@ -122,8 +140,12 @@ export function fetchMarks(
             }),
           ]
         : []),
-      ...(fetch && link.state === 'open' && !link.isIdle
-        ? [directionOf(fetch, { way, start, source, colour }, art)]
+      // A fetch with its leader epoch is too wide to leave room for an arrow.
+      ...(fetch &&
+      link.state === 'open' &&
+      !link.isIdle &&
+      (fetch.isResponse || !hasBar || fetch.epoch === null)
+        ? [directionOf(fetch, { way, start, colour }, grid)]
         : []),
       ...own.flatMap((each) =>
         carrierMarks(each, way, { grid, source, isCovered: isCovered(each, content, grid) }),
@@ -146,24 +168,34 @@ function isCovered(fetch: Fetch, { fetches }: Content, grid: Grid): boolean {
   return fetches.find((other) => placeOf(other) === place) !== fetch;
 }
 
-/** A request's arrow points at the row that it goes to, and a response's into the follower's slot. */
+/** A request's arrow points at the place where it waits, and a response's into the follower's slot. */
 function directionOf(
-  { requester, isResponse }: Fetch,
-  given: { way: Way; start: Point; source: PlacedRow; colour: string | undefined },
-  art: Artboard,
-): Mark {
-  const {
-    way: [, lane, turn],
+  fetch: Fetch,
+  {
+    way: [, lane, turn, dock],
     start,
-    source: { box },
     colour = 'ink3',
-  } = given;
-  const key = `direction ${requester} ${isResponse}`;
-  if (isResponse)
-    return arrowhead(art, { key, x: start.x + 5 * art.k, y: start.y }, { angle: 180, colour });
-  const isUp = turn.y < lane.y;
-  const y = isUp ? bottomOf(box) + 5 * art.k : box.y - 5 * art.k;
-  return arrowhead(art, { key, x: lane.x, y }, { angle: isUp ? -90 : 90, colour });
+  }: { way: Way; start: Point; colour: string | undefined },
+  { art, pitch, density }: Grid,
+): Mark {
+  const { k } = art;
+  const key = `direction ${fetch.requester} ${fetch.isResponse}`;
+  if (fetch.isResponse)
+    return arrowhead(art, { key, x: start.x + 5 * k, y: start.y }, { angle: 180, colour });
+  const side = Math.sign(lane.y - turn.y);
+  if (dock.x === lane.x)
+    return arrowhead(
+      art,
+      { key, x: lane.x, y: dock.y + side * 12 * k },
+      { angle: -90 * side, colour, size: 18 * k },
+    );
+  const width = fetchWidth(fetch, art);
+  const x = dock.x + Math.max(width / 2, width - pitch / 2 + 2 * k) + 6 * k;
+  return arrowhead(
+    art,
+    { key, x, y: dock.y },
+    { angle: 180, colour, size: Math.min(18 * k, 1.4 * density.bar) },
+  );
 }
 
 function carrierMarks(

@@ -110,7 +110,11 @@ export function headMarks(
       : [
           head.outline === 'pending'
             ? pending(art, at('outline', box), { box: own })
-            : outline(art, at('outline', box), { box: own, tone: head.outline }),
+            : outline(art, at('outline', box), {
+                box: own,
+                tone: head.outline,
+                isDown: state === 'down',
+              }),
         ]),
     badge(art, at('badge', middle), {
       broker,

@@ -1,10 +1,10 @@
 /** The marks in and above the tracks: records, offsets, high watermarks, bars and the ISR's tags. */
-import { range } from 'd3';
+import { pairs, range } from 'd3';
 import d from '#texts/descriptions';
 import t from '#texts/stage';
 import { bottomOf, clamp, grow, rightOf, type Point } from '../../../ui/layout/geometry';
 import type { Content } from '../content/content';
-import { backedLabel, believedEpoch, crown, hollowCrown, label } from '../marks/brokers';
+import { backedLabel, believedEpoch, crown, hollowCrown, isrJoint, label } from '../marks/brokers';
 import {
   BARS,
   epochStart,
@@ -100,14 +100,14 @@ export function logMarks(
     marks.push(
       believedEpoch(art, at('epoch', { x: grid.left + art.gutter.epochX, y }), {
         epoch: row.epoch,
-        radius: Math.min(18 * k, row.base * 0.42),
+        radius: Math.min(17.5 * k, row.base * 0.42),
       }),
     );
   // The partition has one crown, which travels in an election.
   if (row.crown === 'deposed') marks.push(hollowCrown(art, at('crown', crownAt), crownSize));
   else if (row.crown !== null)
     marks.push(
-      (row.crown === 'leader' ? crown : hollowCrown)(art, { key: 'crown', ...crownAt }, crownSize),
+      (row.crown === 'absent' ? hollowCrown : crown)(art, { key: 'crown', ...crownAt }, crownSize),
     );
   return marks;
 }
@@ -138,12 +138,12 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
   // The words on an empty bar keep clear of the high watermark.
   const [lineX, wordsWidth] = [
     grid.edgeX(row.watermark?.offset ?? 0),
-    widthOf(t().noFetch, small, 500) + 20 * k,
+    widthOf(t().noFetch, small, 500) + 8 * k,
   ];
-  const wordsEnd = (lineX > start + wordsWidth ? start : lineX) + wordsWidth;
+  const wordsEnd = (lineX > start + wordsWidth ? start - 2 * k : lineX + 6 * k) + wordsWidth;
   const caption = {
     key: `fetched by ${row.broker}`,
-    x: start - 8 * k - (isLabelled ? 2 * radius + 8 * k : 0),
+    x: start - 8 * k - (isLabelled ? 2 * radius + 12 * k : 0),
     y: (Math.min(...ys) + Math.max(...ys)) / 2,
   };
   return [
@@ -228,7 +228,7 @@ export function tagMarks(
             },
             {
               text: words,
-              tone: at > 0 ? isr.enclosure : isr.tone,
+              tone: isr.tone,
               look: 'solid',
               height,
               ...(hasControl && { height: CONTROL.side - 2, tail: CONTROL.side }),
@@ -240,7 +240,19 @@ export function tagMarks(
     const beside = tags.find(({ mark }) => mark.y === row.tagY)?.right ?? left;
     return watermarkMarks(row, grid, content, beside + 5 * art.k);
   });
-  return [...tags.map(({ mark }) => mark), ...watermarks];
+  // A line joins the enclosures, which are one set.
+  const joints = pairs(enclosures).map(([above, below], at) =>
+    isrJoint(
+      art,
+      { key: `joint ${at}`, x: left, y: 0 },
+      {
+        from: bottomOf(above.box) - above.radius,
+        to: below.box.y + below.radius,
+        tone: above.tone,
+      },
+    ),
+  );
+  return [...joints, ...tags.map(({ mark }) => mark), ...watermarks];
 }
 
 function watermarkMarks(
@@ -287,7 +299,7 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
   const { art } = grid;
   const { k, small } = art;
   const { first, slots, total } = window;
-  const y = (grid.rows[0]?.box.y ?? 0) - art.ruler;
+  const y = grid.rulerY;
   if (!hasOffsets) return [];
   const words = (key: string, x: number, value: string, look: Parameters<typeof text>[3]) =>
     label(art, { key, x, y }, [text(value, ORIGIN, small, { ...QUIET, ...look })]);

@@ -135,11 +135,9 @@ export function partitionPicture(
 }
 
 /** The name of the open partition, which leads back to all of them. */
-function backButton(name: string, { art, rows }: Grid): Mark {
+function backButton(name: string, { art, rulerY }: Grid): Mark {
   const { small } = art;
-  const at = art.isRoomy
-    ? { x: 16, y: 30 }
-    : { x: art.rows.x - 6, y: (rows[0]?.box.y ?? 0) - art.ruler };
+  const at = art.isRoomy ? { x: 16, y: art.rows.y - art.ruler } : { x: art.rows.x - 6, y: rulerY };
   const size = art.isRoomy ? art.title : small;
   const box = { x: 0, y: -0.75 * size, width: art.isRoomy ? 190 : 100, height: 1.5 * size };
   const words = shortenText(name, {

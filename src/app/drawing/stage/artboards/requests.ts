@@ -74,7 +74,7 @@ function toController(
   const half = size.width / 2;
   const isToken = request.card === null;
   if (rail === null) {
-    const level = y ?? box.y - size.height / 2 - 12;
+    const level = y ?? size.height / 2 + 2;
     const way = [
       right - 30 * k,
       right + half + (isToken ? 18 : 4),
@@ -83,7 +83,7 @@ function toController(
     ].map((x) => ({ x, y: level }));
     if (y === undefined)
       return {
-        way: [...way.slice(1, 3), { x: box.x + box.width / 2, y: box.y + size.height }],
+        way: [...way.slice(1, 3), { x: box.x + box.width / 2, y: box.y + size.height / 2 }],
         requester: 1,
         receiver: 1,
         size,

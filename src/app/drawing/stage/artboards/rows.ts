@@ -1,5 +1,6 @@
 /** Shares the rows' height among the brokers. A leader's row is taller by its bars, and a tag gets a wider gap. */
 import { sum } from 'd3';
+import { partition } from 'es-toolkit';
 import type { Offset } from '#core/ids';
 import { bottomOf, boxAt, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import type { Content, Row, Tone } from '../content/content';
@@ -27,6 +28,7 @@ export interface Grid {
   /** The deposed leader that has room for its flag and its bars. */
   readonly deposed: PlacedRow | undefined;
   readonly enclosures: readonly Enclosure[];
+  readonly rulerY: number;
   readonly left: number;
   readonly right: number;
   /** Where a broker's controls are: under its status, between that and the track, or nowhere until a tap. */
@@ -74,25 +76,43 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     cards !== null && content.controller === null && cards.controller.x < art.rows.x
       ? bottomOf(cards.controller) - pad
       : 0;
-  const room = { ...art.rows, height: Math.max(art.rows.height, spare - art.rows.y) };
   const deposed = density.hasTwoLeaders ? rows.find(({ crown }) => crown === 'deposed') : undefined;
   const leads = (row: Row): boolean =>
     row.crown === 'deposed'
       ? row === deposed
       : row.crown === 'leader' || Boolean(row.watermark?.flag);
-  const linesOf = (row: Row) => (bar > 0 && leads(row) ? row.followers : []);
+  // The bar of a nearer follower lies nearer to that follower, so that no two wires cross.
+  const linesOf = (row: Row): readonly number[] => {
+    const others = rows.filter(
+      ({ broker }) => bar > 0 && leads(row) && row.followers.includes(broker),
+    );
+    const [above, below] = partition(
+      others.toReversed(),
+      (other) => rows.indexOf(other) < rows.indexOf(row),
+    );
+    return [...above, ...below].map(({ broker }) => broker);
+  };
   const main =
-    rows.find(({ crown }) => crown === 'leader' || crown === 'absent') ??
+    rows.find(({ crown }) => crown !== null && crown !== 'deposed') ??
     rows.find(({ inIsr }) => inIsr) ??
     rows[0];
+  const hasTag = (row: Row, above?: Row): boolean =>
+    tag > 0 &&
+    (density.hasOneTag ? row === main : leads(row) || (row.inIsr && above?.inIsr !== true));
   const gaps = rows.map((row, at) => {
     const above = rows[at - 1];
     if (above === undefined) return 0;
-    const hasTag =
-      tag > 0 && (density.hasOneTag ? row === main : leads(row) || (row.inIsr && !above.inIsr));
-    if (hasTag) return tag + density.gap + (above.inIsr && !row.inIsr ? pad : 0);
+    if (hasTag(row, above)) return tag + density.gap + (above.inIsr && !row.inIsr ? pad : 0);
     return row.inIsr === above.inIsr ? density.gap : 2 * pad + 4 * k;
   });
+  // A first row without a tag has the tag's room. Where no row is in the ISR, the main row has the ISR's tag.
+  const isBare = rows[0] !== undefined && rows[0] !== main && !hasTag(rows[0]) && !rows[0].inIsr;
+  const rise = isBare ? Math.max(0, tag - 2 * k) : 0;
+  const room = {
+    ...art.rows,
+    y: art.rows.y - rise,
+    height: Math.max(art.rows.height, spare - art.rows.y) + rise,
+  };
   const extras = rows.map(linesOf).map(({ length }) => (length > 0 ? length * bar + 6 * k : 0));
   const fixed = sum(gaps) + sum(extras);
   const base = Math.min(art.tallestRow, (room.height - fixed) / rows.length);
@@ -121,8 +141,9 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     art,
     density,
     rows: placed,
+    rulerY: start + rise - art.ruler,
     deposed: placed.find(({ broker }) => broker === deposed?.broker),
-    enclosures: enclosuresOf(placed, pad, k, content.isr?.enclosure ?? 'ok'),
+    enclosures: enclosuresOf(placed, pad, k, content.isr?.tone ?? 'ok'),
     left: room.x,
     right: rightOf(room),
     controls,

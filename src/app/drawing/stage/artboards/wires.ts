@@ -108,10 +108,10 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
         content.requests.some(({ client, receiver }) => client === role && receiver === broker),
     );
     const wires = roles.map((role) => clientWire(role, row, grid, cards));
-    const sign = wires[0]?.[4] ?? { x: left, y: row.y };
+    const end = wires[0]?.[4] ?? { x: left, y: row.y };
     return {
-      wires: wires.length > 0 ? wires : [[{ x: art.busX, y: row.y }, sign]],
-      sign,
+      wires: wires.length > 0 ? wires : [[{ x: art.busX, y: row.y }, end]],
+      sign: { ...end, x: left - 8 * art.k },
       angle: 0,
     };
   }
@@ -214,7 +214,13 @@ export function wireMarks(
         (typeof peer === 'number' || busy !== undefined ? innerWire : wire)(
           art,
           { key: `${key} wire ${at}`, ...ORIGIN },
-          { points, state, isIdle, busy },
+          {
+            points,
+            state,
+            isIdle,
+            busy,
+            isQuiet: state === 'open' && busy === undefined && rail === null,
+          },
         ),
       );
       const end = points.at(-1);

@@ -34,7 +34,7 @@ export interface Content extends Surroundings {
   readonly rows: readonly Row[];
   readonly window: Window;
   /** The tag on the ISR's enclosure; null until a lesson has introduced the ISR. */
-  readonly isr: (Words & Selectable & { readonly enclosure: Tone }) | null;
+  readonly isr: (Words & Selectable) | null;
   readonly fetches: readonly Fetch[];
   /** Whether the offsets are numbered, and whether the key names the two kinds of record. */
   readonly hasOffsets: boolean;
@@ -64,8 +64,8 @@ export interface Head extends Selectable {
 
 export interface Row extends Head {
   readonly inIsr: boolean;
-  /** An `absent` leader is registered, but is down or has not learned of its election. */
-  readonly crown: 'leader' | 'absent' | 'deposed' | null;
+  /** An `elected` leader has not learned of its election, and an `absent` one is registered but down. */
+  readonly crown: 'leader' | 'elected' | 'absent' | 'deposed' | null;
   /** The leader epoch that the broker believes in. */
   readonly epoch: LeaderEpoch | null;
   readonly records: readonly StoredRecord[];

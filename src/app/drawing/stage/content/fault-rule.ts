@@ -1,7 +1,12 @@
-/** The rule card of a step about a fault, in which nothing is decided yet. It says what follows from the fault. */
+/** The rule card of a step about a fault or a new setting, in which nothing is decided yet. It says what follows. */
+import type { BrokerId } from '#core/ids';
+import type { FrameView } from '#core/view';
+import { sessionCheck } from '#engine/rule/of-state';
+import cards from '#texts/cards';
 import t from '#texts/rule-card';
 import type { Keyframe } from '../motion/keyframe';
 import { isFreeStep } from './attention';
+import { comparisonOf } from './comparison';
 import type { RuleCard } from './content';
 import { absenceOf } from './controller';
 import { describeFault, faultsOf, followerOn } from './faults';
@@ -12,11 +17,34 @@ function consequence(text: string, verdict: string, who = t().consequence): Rule
   return { terms: [], sign: null, lines, setting: '', who, verdict, tone: 'warn' };
 }
 
+/** The controller's wait for a silent broker; null if the broker has no session, or if that has expired. */
+function sessionWait(view: FrameView, broker: BrokerId, verdict: string): RuleCard | null {
+  const check = sessionCheck(view, broker);
+  if (check === null || !('left' in check) || check.isMet) return null;
+  const setting = 'broker.session.timeout.ms';
+  return { ...comparisonOf(check), setting, who: t().controllerWaits, verdict, tone: 'warn' };
+}
+
 /** Null unless free play rests at a step, where the card would otherwise show how the high watermark is computed. */
 export function faultRuleOf(keyframe: Keyframe): RuleCard | null {
   const { view, subject, event, cluster, rule, asked } = keyframe.frame;
   if (!isFreeStep(keyframe) || rule.verdict.kind !== 'highWatermark') return null;
   if (cluster !== undefined || asked !== undefined) return null;
+  if (event.type === 'ClientConfigured' && event.config['acks'] !== undefined) {
+    const acks = String(event.config['acks']);
+    const term = {
+      text: `acks=${acks}`,
+      label: cards().producer,
+      tone: 'plain',
+      isEpoch: false,
+    } as const;
+    return {
+      ...consequence('', t().waitsFor(acks), t().fromNowOn),
+      terms: [term],
+      lines: [],
+      tone: 'plain',
+    };
+  }
   const absence = absenceOf(view);
   const isOfController = event.type === 'NodeChanged' && event.node === 'controller';
   if (absence !== null && (isOfController || pendingChanges(view).length > 0))
@@ -25,7 +53,8 @@ export function faultRuleOf(keyframe: Keyframe): RuleCard | null {
     const { node, change } = event;
     const isSilent = change === 'crashed' || change === 'paused';
     return isSilent && typeof node === 'number' && view.partition.isr.includes(node)
-      ? consequence(t().isSilent(node), t().staysInIsr(node), t().untilTimeout)
+      ? (sessionWait(view, node, t().staysInIsr(node)) ??
+          consequence(t().isSilent(node), t().staysInIsr(node), t().untilTimeout))
       : null;
   }
   for (const fault of subject.highlights.includes('network') ? faultsOf(view) : []) {
@@ -40,7 +69,10 @@ export function faultRuleOf(keyframe: Keyframe): RuleCard | null {
     if (follower !== undefined) return consequence(cause, t().cannotFetch(follower));
     if (peer === 'client') return consequence(cause, t().noAnswers);
     if (peer === 'controller' && (!oneWay || from === owner))
-      return consequence(cause, t().noHeartbeats);
+      return (
+        sessionWait(view, Number(owner), t().notFencedYet(Number(owner))) ??
+        consequence(cause, t().noHeartbeats)
+      );
   }
   return null;
 }

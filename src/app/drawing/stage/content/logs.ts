@@ -56,6 +56,15 @@ function isLost({ lost, produceRequests }: FrameData, record: LogRecord): boolea
   );
 }
 
+/** A broker that is down has only the high watermark of its last checkpoint, so its records show what any broker knows. */
+function isKnownCommitted({ view }: FrameData, { offset, leaderEpoch }: LogRecord): boolean {
+  return view.brokers.some(
+    ({ log, highWatermark }) =>
+      offset < highWatermark &&
+      log.records.some((each) => each.offset === offset && each.leaderEpoch === leaderEpoch),
+  );
+}
+
 export function recordsOf(
   frame: FrameData,
   broker: Broker,
@@ -83,7 +92,7 @@ export function recordsOf(
             ? 'deleted'
             : isLost(frame, record)
               ? 'lost'
-              : offset < highWatermark
+              : offset < highWatermark || (isDown(broker) && isKnownCommitted(frame, record))
                 ? 'belowHighWatermark'
                 : 'aboveHighWatermark';
       const state = STATES[fate];

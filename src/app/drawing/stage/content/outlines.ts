@@ -5,7 +5,7 @@ import type { FrameData } from '#worker/protocol/index';
 import type { Keyframe } from '../motion/keyframe';
 import { isFreeStep, isIntroduced, pointedAt, type Attention } from './attention';
 import type { Row, RuleCard } from './content';
-import { pendingChanges } from './replicas';
+import { pendingChanges, slowestFollowers } from './replicas';
 
 /** A step about one of these points at the rows of its brokers. */
 const OF_ROWS: readonly Highlight[] = [
@@ -54,12 +54,21 @@ export function outlined(
   const pending = isIntroduced(frame, 'isr')
     ? pendingChanges(view).filter(({ change }) => change !== 'removed')
     : [];
+  const slowest = slowestFollowers(view);
   return rows.map((row) => {
     const { broker, status } = row;
     if (pending.some(({ brokerId }) => brokerId === broker)) return { ...row, outline: 'pending' };
     const isPointedAt =
       chosen.includes(broker) &&
       (chosen.length <= OUTLINES_MAX || broker === view.partition.leader);
+    if (
+      isFree &&
+      chosen.length === 0 &&
+      highlight === 'highWatermark' &&
+      slowest.includes(broker) &&
+      slowest.length <= OUTLINES_MAX
+    )
+      return { ...row, outline: 'warn' };
     return isPointedAt
       ? { ...row, outline: rule && named.length > 0 ? rule.tone : status.tone }
       : row;

@@ -3,7 +3,7 @@ import { effectiveMinIsrOf } from '#core/view';
 import t from '#texts/stage';
 import type { CardName, FrameData } from '#worker/protocol/index';
 import { flightsWith, type Keyframe } from '../motion/keyframe';
-import { isIntroduced, pointedAt, type Attention } from './attention';
+import { isFreeStep, isIntroduced, pointedAt, type Attention } from './attention';
 import { consumerCard, producerCard } from './clients';
 import type { Content, Surroundings } from './content';
 import { controllerCard } from './controller';
@@ -57,7 +57,8 @@ export function clientCards(
 }
 
 export function pointedCard(keyframe: Keyframe, attention: Attention): CardName | null {
-  const [highlight] = keyframe.frame.subject.isNamed ? pointedAt(keyframe, attention) : [];
+  const [highlight] =
+    keyframe.frame.subject.isNamed || isFreeStep(keyframe) ? pointedAt(keyframe, attention) : [];
   return highlight === 'producer' || highlight === 'consumer' || highlight === 'controller'
     ? highlight
     : null;
@@ -73,7 +74,6 @@ function isrTag(frame: FrameData): Content['isr'] {
   return {
     text: isShort ? t().isrBelowMinimum(minimum) : usual,
     tone: isShort ? 'bad' : 'ok',
-    enclosure: 'ok',
     selection: { kind: 'isr', broker: null },
     description: describeIsr(view),
   };

@@ -33,7 +33,7 @@ export function rowsOf(frame: FrameData, window: Window): readonly Row[] {
       description: describeBroker(view, broker),
       outline: null,
       inIsr: hasIsr && isr.includes(brokerId),
-      crown: leads ? role : leader === brokerId ? 'absent' : null,
+      crown: leads || role === 'elected' ? role : leader === brokerId ? 'absent' : null,
       epoch: staging.coloursEpochs && !isUnusable(broker) ? epochKnownBy(view, broker) : null,
       records: recordsOf(frame, broker, window),
       next: nextOffsetOf(frame, broker),

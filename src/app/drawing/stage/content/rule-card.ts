@@ -3,9 +3,8 @@ import { endsOf } from '#core/flight';
 import { ISR_CONDITIONS } from '#core/isr-conditions';
 import type { Highlight } from '#core/subject';
 import { brokerOf, type FrameView } from '#core/view';
-import type { Operator } from '#core/why';
 import { checkOf, decided } from '#engine/rule/checks';
-import type { Check, Decision, Relation, Verdict } from '#engine/rule/rule';
+import type { Check, Decision, Verdict } from '#engine/rule/rule';
 import { deciderText, labelText, valueTexts, verdictText } from '#engine/rule/words';
 import { capitalized, grouped } from '#i18n/words';
 import conditions from '#texts/conditions';
@@ -13,18 +12,10 @@ import t from '#texts/rule-card';
 import type { FrameData } from '#worker/protocol/index';
 import type { Keyframe } from '../motion/keyframe';
 import { isAbout, isIntroduced, pointedAt, type Attention } from './attention';
-import type { RuleCard, Term, Tone, Words } from './content';
+import { comparisonOf, SIGNS } from './comparison';
+import type { RuleCard, Tone, Words } from './content';
 import { factsOf } from './facts';
 import { faultRuleOf } from './fault-rule';
-
-const SIGNS: Readonly<Record<Operator, string>> = {
-  '<': '<',
-  '<=': '≤',
-  '=': '=',
-  '!=': '≠',
-  '>=': '≥',
-  '>': '>',
-};
 
 /** Each verdict's colour, and what a lesson must have introduced before the card can state it. */
 const VERDICTS: Readonly<Record<Verdict['kind'], readonly [Tone, Highlight?]>> = {
@@ -210,8 +201,7 @@ function valuesOf(
   const isList = hasConditions(decision) || all.every((check) => !('left' in check));
   const checks = isList || deciding === undefined ? all : [deciding];
   const [only, second] = checks;
-  if (only !== undefined && second === undefined && 'left' in only)
-    return { terms: termsOf(only), sign: SIGNS[only.operator], lines: [] };
+  if (only !== undefined && second === undefined && 'left' in only) return comparisonOf(only);
   const values = positions.map(({ value }) => value ?? -1);
   const [lowest, highest] = [Math.min(...values), Math.max(...values)];
   return {
@@ -227,16 +217,6 @@ function valuesOf(
       lineOf(check, hasConditions(decision) ? ISR_CONDITIONS[at] : undefined, at < known),
     ),
   };
-}
-
-function termsOf(relation: Relation): readonly Term[] {
-  const texts = valueTexts(relation);
-  return [relation.left, relation.right].map((term, at) => ({
-    text: texts[at] ?? '',
-    tone: 'plain',
-    label: labelText(term),
-    isEpoch: term.unit === 'leaderEpoch' && term.value !== null,
-  }));
 }
 
 function lineOf(

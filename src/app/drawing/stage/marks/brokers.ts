@@ -8,6 +8,7 @@ import {
   edgeOf,
   glyph,
   hexagon,
+  line,
   ORIGIN,
   raised,
   rect,
@@ -35,7 +36,7 @@ export const card = plainMark<{ box: Box; tone?: Tone }>(
       cornerOf(box, k),
       tone === 'plain'
         ? { fill: 'card' }
-        : { fill: tone === 'bad' ? 'bad-bg' : 'card', stroke: edgeOf(tone), strokeWidth: 2.5 * k },
+        : { fill: tone === 'bad' ? 'bad-bg' : 'card', stroke: edgeOf(tone), strokeWidth: 2 * k },
     ),
 );
 
@@ -46,12 +47,22 @@ export const downCard = explainedMark<{ box: Box }>(
   { box: SAMPLE_BOX },
 );
 
-export const outline = explainedMark<{ box: Box; tone: Tone }>(
+/** A tint would muddy the grey of a broker that is down. */
+export const outline = explainedMark<{ box: Box; tone: Tone; isDown?: boolean }>(
   'outline',
-  'tracks',
-  ({ box, tone }, { k }) => [
-    rect(box, cornerOf(box, k), { stroke: edgeOf(tone, 'accent'), strokeWidth: 2.5 * k }),
-  ],
+  'cards',
+  ({ box, tone, isDown }, { k }) => {
+    const colour = edgeOf(tone, 'accent');
+    const fillOpacity = isDown === true ? 0 : tone === 'plain' ? 0.025 : 0.08;
+    return [
+      rect(box, cornerOf(box, k), {
+        fill: colour,
+        fillOpacity,
+        stroke: colour,
+        strokeWidth: 2 * k,
+      }),
+    ];
+  },
   { box: SAMPLE_BOX, tone: 'plain' },
 );
 
@@ -83,9 +94,20 @@ export const isrEdge = explainedMark<IsrLook>(
   'enclosure',
   'lines',
   ({ box, radius, tone }, { k }) => [
-    rect(box, radius, { stroke: edgeOf(tone), strokeWidth: 2.2 * k }),
+    rect(box, radius, { stroke: edgeOf(tone), strokeWidth: 1.8 * k }),
   ],
   { box: grow(SAMPLE_BOX, 2), radius: 10, tone: 'ok' },
+);
+
+export const isrJoint = plainMark<{ from: number; to: number; tone: Tone }>(
+  'isr-joint',
+  'ground',
+  ({ from, to, tone }, { k }) => [
+    line(
+      [from, to].map((y) => ({ x: 0, y })),
+      { stroke: edgeOf(tone), strokeWidth: 1.8 * k },
+    ),
+  ],
 );
 
 interface Badge {

@@ -26,13 +26,21 @@ export interface WireProps extends Pick<Link, 'state' | 'isIdle'> {
   readonly points: readonly Point[];
   /** The colour of what travels on the wire. */
   readonly busy?: Colour | undefined;
+  /** A quiet wire is thinner. */
+  readonly isQuiet?: boolean;
 }
 
-function wireShapes({ points, state, isIdle, busy }: WireProps, { k }: Scale): Shape[] {
+function wireShapes({ points, state, isIdle, busy, isQuiet }: WireProps, { k }: Scale): Shape[] {
   const isOpen = state === 'open' || state === 'slow';
   const stroke = isOpen ? (busy ?? 'wire') : state === 'cut' ? 'bad-mark' : 'warn-mark';
   const dash = isOpen && !isIdle ? undefined : `1 ${6.5 * k}`;
-  return [line(points, { stroke, strokeWidth: Math.max(1.6, 2.5 * k), dash }, 14 * k)];
+  return [
+    line(
+      points,
+      { stroke, strokeWidth: Math.max(1.4, (isQuiet === true && !isIdle ? 1.8 : 2.5) * k), dash },
+      14 * k,
+    ),
+  ];
 }
 
 const STRAIGHT = [-28, 28].map((x) => ({ x, y: 0 }));
@@ -45,11 +53,11 @@ export const wire = explainedMark<WireProps>('wire', 'wires', wireShapes, {
 });
 export const innerWire = plainMark<WireProps>('inner-wire', 'lines', wireShapes);
 
-export const arrowhead = plainMark<{ angle: number; colour: Colour }>(
+export const arrowhead = plainMark<{ angle: number; colour: Colour; size?: number }>(
   'arrowhead',
   'lines',
-  ({ angle, colour }, { k }) => [
-    glyph('chevron', ORIGIN, 22 * k, { stroke: colour, strokeWidth: 3 }, angle),
+  ({ angle, colour, size }, { k }) => [
+    glyph('chevron', ORIGIN, size ?? 22 * k, { stroke: colour, strokeWidth: 3 }, angle),
   ],
 );
 

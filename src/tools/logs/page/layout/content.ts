@@ -132,12 +132,10 @@ function brokerList(brokers: Brokers | null): string {
 }
 
 function isrTag({ isr, belowMinIsr, leader }: Situation): Content['isr'] {
-  const tone = belowMinIsr === true || leader === NO_LEADER ? 'bad' : isr === null ? 'plain' : 'ok';
   return {
     // The enclosure shows the members.
     text: isr === null || isr.length === 0 ? t().isr(brokerList(isr)) : stage().isr,
-    tone,
-    enclosure: tone,
+    tone: belowMinIsr === true || leader === NO_LEADER ? 'bad' : isr === null ? 'plain' : 'ok',
     selection: null,
     description: t().isr(brokerList(isr)),
   };

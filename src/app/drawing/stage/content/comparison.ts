@@ -1,0 +1,25 @@
+/** A relation as the rule card shows it: two values, and the sign between them. */
+import type { Operator } from '#core/why';
+import type { Relation } from '#engine/rule/rule';
+import { labelText, valueTexts } from '#engine/rule/words';
+import type { RuleCard, Term } from './content';
+
+export const SIGNS: Readonly<Record<Operator, string>> = {
+  '<': '<',
+  '<=': '≤',
+  '=': '=',
+  '!=': '≠',
+  '>=': '≥',
+  '>': '>',
+};
+
+export function comparisonOf(relation: Relation): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
+  const texts = valueTexts(relation);
+  const terms = [relation.left, relation.right].map((term, at): Term => ({
+    text: texts[at] ?? '',
+    tone: 'plain',
+    label: labelText(term),
+    isEpoch: term.unit === 'leaderEpoch' && term.value !== null,
+  }));
+  return { terms, sign: SIGNS[relation.operator], lines: [] };
+}
