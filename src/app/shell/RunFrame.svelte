@@ -123,8 +123,10 @@
     border-top: 1px solid var(--line);
     will-change: transform;
   }
+  /* The browser reuses the paint of a stacking context, and would otherwise paint this column again with the stage. */
   .side {
     grid-area: side;
+    z-index: 1;
     display: flex;
     flex-direction: column;
     min-width: 0;
