@@ -40,13 +40,16 @@
     </text>
   {:else if shape.kind === 'ring'}
     {const length = $derived(2 * Math.PI * shape.radius)}
+    <!-- A countdown grows by a fraction of a pixel with each paint, which is not worth painting the whole stage. -->
+    {const steps = $derived(Math.max(1, Math.ceil(length)))}
+    {const arc = $derived(length * (Math.round(shape.share * steps) / steps))}
     <circle
       cx={origin.x}
       cy={origin.y}
       r={shape.radius}
       stroke={colour(shape.stroke)}
       stroke-width={shape.strokeWidth}
-      stroke-dasharray="{shape.share * length} {(1 - shape.share) * length}"
+      stroke-dasharray="{arc} {length - arc}"
       stroke-dashoffset={length / 4}
     />
   {:else if shape.kind === 'line'}
