@@ -15,7 +15,7 @@ import cards from '#texts/cards';
 import type { QuestionInfo } from '#worker/protocol/index';
 import { openTab } from '#worker/testing/worlds';
 import type { Moment } from './moment';
-import { beforeAnswers } from './unanswered';
+import { beforeAnswers, hasAskedLoss } from './unanswered';
 
 const lessons: string[] = [...COURSE, ...CHAPTER_LESSONS.map(({ id }) => id)];
 const others = scenarios.map(({ id }) => id).filter((id) => !lessons.includes(id));
@@ -97,6 +97,17 @@ test('on the way to a question, no moving picture announces the loss that it ask
     }).length;
   expect(lossesWith(run.questions)).toBe(0);
   expect(lossesWith(run.questions.slice(0, 1))).toBeGreaterThan(0);
+});
+
+test('a moment that hides a loss follows the progress of the given one', async () => {
+  const { run } = await opened('unclean-leader-election');
+  const frames = await framesOf('unclean-leader-election');
+  const frame = defined(frames.find((each) => hasAskedLoss(each, run.questions)));
+  const given = { before: null, frame, progress: 0 };
+  const shown = beforeAnswers(given, run.questions, null);
+  given.progress = 1;
+  expect(shown.frame).not.toBe(frame);
+  expect(shown).toMatchObject({ progress: 1, phase: frame.transition.phases.length });
 });
 
 test('an error leaves the stage only under a question that offers it', async () => {

@@ -3,6 +3,7 @@ import { errorIn } from '#core/flight';
 import { withFlights } from '#engine/playback/transition';
 import type { FrameData, QuestionInfo } from '#worker/protocol/index';
 import type { Moment } from './moment';
+import { phaseOf } from './motion';
 
 /** The questions that the fate of an earlier record would answer. */
 const ABOUT_RECORDS: readonly QuestionInfo['about']['of'][] = [
@@ -23,9 +24,21 @@ export function beforeAnswers(
   const answers = question.choices.map(({ answer }) => answer);
   const frame = { ...withoutErrors(moment.frame, answers), asked: question.about.of };
   delete frame.passage;
+  const isAboutRecords = ABOUT_RECORDS.includes(question.about.of);
+  return withFrames(moment, moment.before, isAboutRecords ? withoutFates(frame) : frame);
+}
+
+/** Spreading the moment would read its progress, and so make the caller run again with every paint. */
+function withFrames(moment: Moment, before: FrameData | null, frame: FrameData): Moment {
   return {
-    ...moment,
-    frame: ABOUT_RECORDS.includes(question.about.of) ? withoutFates(frame) : frame,
+    before,
+    frame,
+    get progress() {
+      return moment.progress;
+    },
+    get phase() {
+      return phaseOf(moment);
+    },
   };
 }
 
@@ -59,7 +72,9 @@ function withoutAskedLosses(moment: Moment, questions: readonly QuestionInfo[]):
     return changed;
   };
   const [before, frame] = [moment.before && shown(moment.before), shown(moment.frame)];
-  return before === moment.before && frame === moment.frame ? moment : { ...moment, before, frame };
+  return before === moment.before && frame === moment.frame
+    ? moment
+    : withFrames(moment, before, frame);
 }
 
 /** Shows the disputed records as acknowledged. The card of a `produce` command adds that the leader lacks them, which can be seen. */
