@@ -21,6 +21,9 @@ const DRAGGED_LESSONS = [
 /** The first frames of the scenario are not animated. */
 const PLAYBACK = { rounds: 40, roundsMin: 2 };
 
+/** 0.6.0 rejects a run with these settings. The benchmark's files are of a version that may omit them. */
+const NEWER_SETTINGS = ['exactLogStart', 'fencingEndsSession'];
+
 /** A repeatable sequence of fractions that covers 0 to 1 evenly, with a long jump between neighbours. */
 const scattered = (round) => ((round + 1) * 0.618_033_988_75) % 1;
 
@@ -264,7 +267,9 @@ export class Figures {
 
   /** Opens a run file in every build, and returns the URLs of its first frame. */
   async importRun(text) {
-    const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) };
+    const omitNewer = (name, value) => (NEWER_SETTINGS.includes(name) ? undefined : value);
+    const json = this.urls.length === 1 ? text : JSON.stringify(JSON.parse(text), omitNewer);
+    const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(json) };
     const runs = [];
     for (const url of this.urls) {
       await this.withPages([url + SCENARIO], async ([page]) => {
