@@ -20,7 +20,7 @@ export interface Density {
   readonly pad: number;
   /** The height of the ISR's tag and the high watermark's flag. */
   readonly tag: number;
-  /** Whether only the leader's row has those, to save the gaps above other rows. */
+  /** Whether the ISR's tag shares the leader's gap, and is not on the first member's row. */
   readonly hasOneTag?: true;
   /** Whether a deposed leader has bars too. */
   readonly hasTwoLeaders?: true;
@@ -76,7 +76,7 @@ function box(x: number, y: number, width: number, height: number): Box {
 }
 
 const WIDE_LOW_ROWS = {
-  head: { x: 30, radius: 18, textX: 58 },
+  head: { x: 33, radius: 18, textX: 60 },
   track: { x: 200, width: 402, slots: 7 },
   title: 18,
   body: 15.5,

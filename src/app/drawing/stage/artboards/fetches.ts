@@ -230,10 +230,12 @@ function carrierMarks(
     width: Math.min(pill.width, Math.max(1.3 * low, 0.7 * small * (record?.value.length ?? 0) + 6)),
     height: low,
   };
+  const isBeforeSlot = stop === 0 && record !== null && !isDelivered;
+  const home = isBeforeSlot ? square(Math.min(slot.height, grid.pitch - 14 * k)) : slot;
   const size =
-    record === null ? pill : { 0: slot, 1: square(Math.min(slot.height, 32 * k)), 3: onBar }[stop];
+    record === null ? pill : { 0: home, 1: square(Math.min(slot.height, 32 * k)), 3: onBar }[stop];
   // A fetch that is wider than its slot begins where the slot does. At the edge of a row, it ends at its wire.
-  const from = way[stop].x;
+  const from = way[stop].x + (isBeforeSlot ? grid.pitch + 2 * k : 0);
   const x = from + (isAtEdge ? low - size.width : Math.max(0, size.width - grid.pitch + 4 * k)) / 2;
   const placing = { ...way[stop], x, way, stop, opacity: given.isCovered ? 0 : 1 };
   const target = isDelivered

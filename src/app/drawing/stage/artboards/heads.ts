@@ -113,17 +113,16 @@ export function headMarks(
             : outline(art, at('outline', box), {
                 box: own,
                 tone: head.outline,
-                isDown: state === 'down',
               }),
         ]),
     badge(art, at('badge', middle), {
       broker,
-      radius: lag === null ? radius : radius * 0.82,
+      radius: lag === null ? radius : radius * 0.76,
       isDown: state === 'down',
     }),
     ...(lag === null
       ? []
-      : [lagRing(art, at('lag', middle), { radius: radius * 1.06, share: lag })]),
+      : [lagRing(art, at('lag', middle), { radius: radius * 0.99, share: lag })]),
     ...(state === 'paused'
       ? [
           pausedSign(

@@ -2,9 +2,9 @@
 import { pairs, range } from 'd3';
 import d from '#texts/descriptions';
 import t from '#texts/stage';
-import { bottomOf, clamp, grow, rightOf, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, boxAt, clamp, grow, rightOf, type Point } from '../../../ui/layout/geometry';
 import type { Content } from '../content/content';
-import { backedLabel, believedEpoch, crown, hollowCrown, isrJoint, label } from '../marks/brokers';
+import { backedLabel, believedEpoch, crown, hollowCrown, isrGround, label } from '../marks/brokers';
 import {
   BARS,
   epochStart,
@@ -184,75 +184,67 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
   ];
 }
 
-/** The ISR's tags and the high watermarks, whose flags stay clear of those tags. */
+/** The ISR's tag, with the room for its control. */
+function isrTag(
+  isr: NonNullable<Content['isr']>,
+  { art, density, left, tagged }: Grid,
+  needs: ControlNeeds | null,
+): Mark {
+  const hasMinimum = needs?.things.includes('isr') === true;
+  const isFree = hasMinimum && art.isRoomy === true && !needs.isForFinger;
+  const words = isFree ? 'ISR' : isr.text;
+  const size = { width: tagWidth(words, art), height: isFree ? CONTROL.side - 2 : density.tag };
+  const box = isFree
+    ? {
+        x: size.width / 2 - CONTROL.gap,
+        y: -CONTROL.side / 2,
+        width: MINIMUM_WIDTH,
+        height: CONTROL.side,
+      }
+    : boxAt(ORIGIN, size);
+  return tag(
+    art,
+    {
+      key: 'isr 0',
+      x: left - density.pad + size.width / 2,
+      y: tagged?.tagY ?? 0,
+      target: targetOf(isr, size, { testId: 'isr', order: ORDER.isr }),
+      control: hasMinimum ? { key: 'isr', box, isFree } : undefined,
+    },
+    {
+      text: words,
+      tone: isr.tone,
+      look: 'solid',
+      height: size.height,
+      tail: isFree ? CONTROL.side : 0,
+    },
+  );
+}
+
+/** The ISR's tag and the high watermarks, whose flags stay clear of that tag. */
 export function tagMarks(
   content: Content,
   grid: Grid,
   needs: ControlNeeds | null,
 ): readonly Mark[] {
-  const { art, density, rows, enclosures } = grid;
-  const { isr } = content;
-  const height = density.tag;
+  const { art, density, rows, enclosures, tagged } = grid;
   const left = grid.left - density.pad;
-  const hasMinimum = needs?.things.includes('isr') === true;
-  const isFree = hasMinimum && art.isRoomy === true && !needs.isForFinger;
-  const heads = enclosures.flatMap(
-    ({ members }) => rows.find(({ broker }) => broker === members[0]) ?? [],
-  );
-  const tagged =
-    heads.length === 0 || density.hasOneTag ? rows.filter(({ isMain }) => isMain) : heads;
-  const tags =
-    isr === null || height === 0
-      ? []
-      : tagged.map((row, at) => {
-          const hasControl = at === 0 && isFree;
-          const words = at > 0 ? t().alsoInIsr : isFree ? 'ISR' : isr.text;
-          const width = tagWidth(words, art);
-          const size = { width, height };
-          const control = hasControl
-            ? {
-                x: width / 2 - CONTROL.gap,
-                y: -CONTROL.side / 2,
-                width: MINIMUM_WIDTH,
-                height: CONTROL.side,
-              }
-            : { x: -width / 2, y: -height / 2, ...size };
-          const mark = tag(
-            art,
-            {
-              key: `isr ${at}`,
-              x: left + width / 2,
-              y: row.tagY,
-              target: targetOf(isr, size, { testId: 'isr', order: ORDER.isr, group: 'isr' }),
-              ...(at === 0 && hasMinimum && { control: { key: 'isr', box: control, isFree } }),
-            },
-            {
-              text: words,
-              tone: isr.tone,
-              look: 'solid',
-              height,
-              ...(hasControl && { height: CONTROL.side - 2, tail: CONTROL.side }),
-            },
-          );
-          return { mark, right: mark.x + rightOf(control) };
-        });
-  const watermarks = rows.flatMap((row) => {
-    const beside = tags.find(({ mark }) => mark.y === row.tagY)?.right ?? left;
-    return watermarkMarks(row, grid, content, beside + 5 * art.k);
+  const own = content.isr && density.tag > 0 ? isrTag(content.isr, grid, needs) : null;
+  const taken = own?.control?.box ?? own?.target?.box;
+  const right = own && taken ? own.x + rightOf(taken) : left;
+  // A band beside the rows between them joins the enclosures, which are one set.
+  const joints = pairs(enclosures).map(([{ box, radius, tone }, below], at) => {
+    const y = bottomOf(box) - radius;
+    const band = { x: 0, y, width: 0.7 * density.pad, height: below.box.y + radius - y };
+    return isrGround(art, { key: `joint ${at}`, x: left, y: 0 }, { box: band, radius: 0, tone });
   });
-  // A line joins the enclosures, which are one set.
-  const joints = pairs(enclosures).map(([above, below], at) =>
-    isrJoint(
-      art,
-      { key: `joint ${at}`, x: left, y: 0 },
-      {
-        from: bottomOf(above.box) - above.radius,
-        to: below.box.y + below.radius,
-        tone: above.tone,
-      },
+  return [
+    ...joints,
+    ...(own ? [own] : []),
+    ...rows.flatMap((row) =>
+      watermarkMarks(row, grid, content, (row === tagged ? right : left) + 5 * art.k),
     ),
-  );
-  return [...joints, ...tags.map(({ mark }) => mark), ...watermarks];
+  ];
 }
 
 function watermarkMarks(
@@ -335,10 +327,9 @@ export function rulerMarks({ window, hasOffsets, rows }: Content, grid: Grid): r
 }
 
 /** The key names the two kinds of record, which are the only marks that cannot carry a label. */
-export function keyMarks({ art, rows }: Grid): readonly Mark[] {
+export function keyMarks({ art, tagged }: Grid): readonly Mark[] {
   const { small } = art;
-  const leader = rows.find(({ isMain }) => isMain);
-  const epoch = leader?.records.at(leader.records.length / 2)?.epoch ?? 0;
+  const epoch = tagged?.records.at(tagged.records.length / 2)?.epoch ?? 0;
   return (['committed', 'uncommitted'] as const).flatMap((state, at) => {
     const [x, y] = [27 + at * (widthOf(t().committed, small, 500) + 42), art.rows.y - art.ruler];
     return [

@@ -16,8 +16,6 @@ export interface PlacedRow extends Row {
   readonly barYs: ReadonlyMap<number, number>;
   /** The y of the row's tag or flag. */
   readonly tagY: number;
-  /** The leader's row, or else the first in the ISR. */
-  readonly isMain: boolean;
 }
 
 /** The rows and the columns of one keyframe. */
@@ -28,6 +26,8 @@ export interface Grid {
   /** The deposed leader that has room for its flag and its bars. */
   readonly deposed: PlacedRow | undefined;
   readonly enclosures: readonly Enclosure[];
+  /** The row that has the ISR's tag. */
+  readonly tagged: PlacedRow | undefined;
   readonly rulerY: number;
   readonly left: number;
   readonly right: number;
@@ -96,18 +96,17 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     rows.find(({ crown }) => crown !== null && crown !== 'deposed') ??
     rows.find(({ inIsr }) => inIsr) ??
     rows[0];
-  const hasTag = (row: Row, above?: Row): boolean =>
-    tag > 0 &&
-    (density.hasOneTag ? row === main : leads(row) || (row.inIsr && above?.inIsr !== true));
+  const tagged = (density.hasOneTag ? undefined : rows.find(({ inIsr }) => inIsr)) ?? main;
+  const hasTag = (row: Row | undefined): boolean =>
+    tag > 0 && row !== undefined && (row === tagged || leads(row));
   const gaps = rows.map((row, at) => {
     const above = rows[at - 1];
     if (above === undefined) return 0;
-    if (hasTag(row, above)) return tag + density.gap + (above.inIsr && !row.inIsr ? pad : 0);
+    if (hasTag(row)) return tag + density.gap + (above.inIsr && !row.inIsr ? pad : 0);
     return row.inIsr === above.inIsr ? density.gap : 2 * pad + 4 * k;
   });
-  // A first row without a tag has the tag's room. Where no row is in the ISR, the main row has the ISR's tag.
-  const isBare = rows[0] !== undefined && rows[0] !== main && !hasTag(rows[0]) && !rows[0].inIsr;
-  const rise = isBare ? Math.max(0, tag - 2 * k) : 0;
+  // A first row without a tag has the tag's room.
+  const rise = hasTag(rows[0]) ? 0 : Math.max(0, tag - 2 * k - (rows[0]?.inIsr ? pad : 0));
   const room = {
     ...art.rows,
     y: art.rows.y - rise,
@@ -133,7 +132,7 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     const lines = linesOf(row);
     const firstBar = (y + height / 2 + 5 * k + top - lines.length * bar) / 2;
     const barYs = new Map(lines.map((broker, place) => [broker, firstBar + (place + 0.5) * bar]));
-    return { ...row, box, y, base, barYs, isMain: row === main, tagY: box.y - tag / 2 - k };
+    return { ...row, box, y, base, barYs, tagY: box.y - tag / 2 - k };
   });
   const x = room.x + art.track.x + taken;
   const { first, slots } = window;
@@ -141,6 +140,7 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     art,
     density,
     rows: placed,
+    tagged: placed.find(({ broker }) => broker === tagged?.broker),
     rulerY: start + rise - art.ruler,
     deposed: placed.find(({ broker }) => broker === deposed?.broker),
     enclosures: enclosuresOf(placed, pad, k, content.isr?.tone ?? 'ok'),

@@ -117,9 +117,12 @@ function layOut(link: Link, content: Content, grid: Grid, cards: CardBoxes): Lai
   }
   const other = rowOf(grid, peer);
   if (other === undefined) return null;
-  // The wire of a fetch is drawn with the fetch, and a broker that is down has only the sign.
-  if (isFetched || row.state === 'down')
-    return { wires: [], sign: { x: left + art.gutter.signX, y: row.y }, angle: 180 };
+  // The wire of a fetch is drawn with the fetch, and a broker that does not run has only a stub.
+  if (isFetched || row.state !== 'running') {
+    const sign = { x: left + art.gutter.signX, y: row.y };
+    const stub = [sign, { ...sign, x: left + (art.gutter.lanes.at(-1) ?? 0) }];
+    return { wires: isFetched ? [] : [stub], sign, angle: 180 };
+  }
   // Two brokers that do not fetch from each other have a wire only while their link has a fault.
   const side = Math.sign(other.y - row.y);
   const x = left + art.gutter.signX;

@@ -139,7 +139,9 @@ function writesOf(frame: FrameData): readonly Write[] {
         values: [record.value],
         error:
           record.exception ??
-          (record.state === 'retrying' ? (record.brokerError ?? undefined) : formerAcks),
+          (record.state === 'retrying' && frame.staging.use !== 'free play'
+            ? (record.brokerError ?? undefined)
+            : formerAcks),
       };
     });
   return [...requests, ...records];

@@ -3,7 +3,7 @@ import type { BrokerId, EndPoint } from '#core/ids';
 import { linkOf, type FrameView, type LinkView } from '#core/view';
 import { nodeNamed } from '#i18n/words';
 import t from '#texts/traffic';
-import { isDown, seconds } from './replicas';
+import { seconds } from './replicas';
 
 export interface Fault {
   readonly from: EndPoint;
@@ -17,12 +17,12 @@ export interface Fault {
 }
 
 export function faultsOf({ links, brokers }: FrameView): readonly Fault[] {
-  // The end that is down, or else has more faulty links, counts as cut off. A tie goes to the higher broker id, so that an election
+  // The end that does not run, or else has more faulty links, counts as cut off. A tie goes to the higher broker id, so that an election
   // never moves the sign.
   const blame = (end: EndPoint): number => {
     if (typeof end !== 'number') return -1;
     const own = links.filter(({ from, to }) => from === end || to === end);
-    const isOff = brokers.some((broker) => broker.brokerId === end && isDown(broker));
+    const isOff = brokers.some((broker) => broker.brokerId === end && broker.state !== 'running');
     return (isOff ? links.length : 0) + own.length + end / (end + 1);
   };
   return links.flatMap((link, index): Fault[] => {

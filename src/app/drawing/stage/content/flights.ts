@@ -16,7 +16,7 @@ import { isOnSlowLink, stateOf } from '#engine/playback/route';
 import t from '#texts/stage';
 import type { FrameData } from '#worker/protocol/index';
 import type { Keyframe } from '../motion/keyframe';
-import { isAbout, isIntroduced } from './attention';
+import { isAbout, isFreeStep, isIntroduced } from './attention';
 import { rangeText } from './clients';
 import type { Fetch, Request, Tone } from './content';
 import { hasFault } from './faults';
@@ -24,9 +24,11 @@ import { cardOf, describeFlight } from './message-words';
 import { isDown } from './replicas';
 
 export function flightsOf(
-  { frame, flights, isStop }: Keyframe,
+  keyframe: Keyframe,
   selected: number | null,
 ): { fetches: readonly Fetch[]; requests: readonly Request[] } {
+  const { frame, flights, isStop } = keyframe;
+  const isStep = (isStop && frame.subject.isNamed) || isFreeStep(keyframe);
   const shown = sort(
     flights.filter((flight) => flight.message.id === selected || isShown(flight, frame)),
     ({ message }) => message.id !== selected,
@@ -41,7 +43,7 @@ export function flightsOf(
     fetches: shown.filter(isFollowers).map((flight) => fetchOf(flight, frame)),
     requests: shown
       .filter((flight) => !isFollowers(flight))
-      .map((flight) => requestOf(flight, frame, isStop && flight.message.id !== selected)),
+      .map((flight) => requestOf(flight, frame, isStep && flight.message.id !== selected)),
   };
 }
 
@@ -175,8 +177,8 @@ function fetchOf(flight: Flight, frame: FrameData): Fetch {
   };
 }
 
-/** With `isStop`, the picture points at the step's subject by leaving other traffic out. */
-function requestOf(flight: Flight, frame: FrameData, isStop: boolean): Request {
+/** With `isStep`, the picture points at the step's subject by leaving other traffic out. */
+function requestOf(flight: Flight, frame: FrameData, isStep: boolean): Request {
   const { message, count = 1 } = flight;
   const { view } = frame;
   const traveller = travellerOf(flight, frame);
@@ -201,9 +203,7 @@ function requestOf(flight: Flight, frame: FrameData, isStop: boolean): Request {
     !isAbout(frame, highlight) &&
     highlight !== 'metadata';
   // A consumer's fetch waits inside the broker. A metadata update stays in view, so that a user can hold it.
-  const isLeftOut =
-    isRoutine &&
-    (flight.state === 'waiting' ? isOfClient : isStop && frame.subject.isNamed && !hasCard);
+  const isLeftOut = isRoutine && (flight.state === 'waiting' ? isOfClient : isStep && !hasCard);
   return {
     ...traveller,
     isLeftOut: isLeftOut && !traveller.isDelivered,

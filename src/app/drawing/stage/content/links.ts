@@ -31,7 +31,10 @@ export function linksOf(
     );
     const source =
       own?.receiver ?? (view.capabilities.network ? believes?.leader : view.partition.leader);
-    const follows = view.partition.replicas.includes(brokerId) && !isUnusable(broker);
+    const follows =
+      view.partition.replicas.includes(brokerId) &&
+      broker.state === 'running' &&
+      !isUnusable(broker);
     return typeof source === 'number' && source !== brokerId && (follows || own)
       ? [[brokerId, source]]
       : [];

@@ -19,13 +19,19 @@ const OF_ROWS: readonly Highlight[] = [
 /** Outlines on more rows would point at nothing. */
 const OUTLINES_MAX = 2;
 
-/** The brokers that a fault has just hit, or else those that the frame's rule names. */
-function namedIn({ event, rule: { verdict, decider, checks } }: FrameData): readonly BrokerId[] {
-  if (event.type === 'NodeChanged') return typeof event.node === 'number' ? [event.node] : [];
+/** The brokers that the frame's rule names, or else the one that a fault has just hit, or else those that hold the high watermark back. */
+function namedIn({
+  event,
+  view,
+  rule: { verdict, decider, checks },
+}: FrameData): readonly BrokerId[] {
   if ('broker' in verdict) return [verdict.broker];
   if ('brokers' in verdict) return verdict.kind === 'assigns' ? [] : verdict.brokers;
   if (verdict.kind === 'rejects') return typeof decider === 'number' ? [decider] : [];
-  return checks.flatMap((check) => ('left' in check ? check.left : check).broker ?? []);
+  if (checks.length > 0)
+    return checks.flatMap((check) => ('left' in check ? check.left : check).broker ?? []);
+  if (event.type === 'NodeChanged') return typeof event.node === 'number' ? [event.node] : [];
+  return slowestFollowers(view);
 }
 
 /** A row that the rule card is about has the card's colour. In a lesson, the author's subject says which rows may have an outline. */
@@ -39,38 +45,26 @@ export function outlined(
   const { view, subject, asked } = frame;
   const [highlight] = pointedAt(keyframe, attention);
   const isFree = isFreeStep(keyframe);
-  const isOfRows =
-    highlight !== undefined && (OF_ROWS.includes(highlight) || (isFree && highlight === 'network'));
-  const subjects = isOfRows ? subject.brokers : [];
+  const subjects = highlight !== undefined && OF_ROWS.includes(highlight) ? subject.brokers : [];
   const isRejection = highlight !== undefined && frame.rule.verdict.kind === 'rejects';
   const named = (rule !== null && asked === undefined ? namedIn(frame) : []).filter(
     (broker) => isFree || isRejection || subjects.includes(broker),
   );
-  const unusual = rows.filter(
-    ({ broker, status }) =>
-      subjects.includes(broker) && (subjects.length === 1 || status.tone !== 'plain'),
+  const chosen = rows.filter(({ broker, status }) =>
+    named.length > 0
+      ? named.includes(broker)
+      : subjects.includes(broker) && (subjects.length === 1 || status.tone !== 'plain'),
   );
-  const chosen = named.length > 0 ? named : unusual.map(({ broker }) => broker);
   const pending = isIntroduced(frame, 'isr')
     ? pendingChanges(view).filter(({ change }) => change !== 'removed')
     : [];
-  const slowest = slowestFollowers(view);
+  // A card without a colour has one only on the values that hold the high watermark back.
+  const [held] = rule?.terms.filter(({ tone }) => tone !== 'plain') ?? [];
+  const tone = named.length > 0 ? (held ?? rule)?.tone : undefined;
   return rows.map((row) => {
     const { broker, status } = row;
     if (pending.some(({ brokerId }) => brokerId === broker)) return { ...row, outline: 'pending' };
-    const isPointedAt =
-      chosen.includes(broker) &&
-      (chosen.length <= OUTLINES_MAX || broker === view.partition.leader);
-    if (
-      isFree &&
-      chosen.length === 0 &&
-      highlight === 'highWatermark' &&
-      slowest.includes(broker) &&
-      slowest.length <= OUTLINES_MAX
-    )
-      return { ...row, outline: 'warn' };
-    return isPointedAt
-      ? { ...row, outline: rule && named.length > 0 ? rule.tone : status.tone }
-      : row;
+    const isShown = chosen.length <= OUTLINES_MAX || broker === view.partition.leader;
+    return chosen.includes(row) && isShown ? { ...row, outline: tone ?? status.tone } : row;
   });
 }

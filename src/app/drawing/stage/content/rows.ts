@@ -70,7 +70,9 @@ function watermarkOf({ brokerId, highWatermark, log }: Broker, role: string): Wa
 function barsOf({ view }: FrameData, leader: Broker): readonly Bar[] {
   const slowest = slowestFollowers(view, leader);
   const follows = (broker: Broker): boolean =>
-    !isUnusable(broker) && (broker.believes?.leader ?? leader.brokerId) === leader.brokerId;
+    broker.state === 'running' &&
+    !isUnusable(broker) &&
+    (broker.believes?.leader ?? leader.brokerId) === leader.brokerId;
   const shown = followersOf(view, leader).filter(
     ({ brokerId, counts }) =>
       counts || view.brokers.some((each) => each.brokerId === brokerId && follows(each)),

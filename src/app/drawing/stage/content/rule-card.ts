@@ -16,6 +16,7 @@ import { comparisonOf, SIGNS } from './comparison';
 import type { RuleCard, Tone, Words } from './content';
 import { factsOf } from './facts';
 import { faultRuleOf } from './fault-rule';
+import { slowestFollowers } from './replicas';
 
 /** Each verdict's colour, and what a lesson must have introduced before the card can state it. */
 const VERDICTS: Readonly<Record<Verdict['kind'], readonly [Tone, Highlight?]>> = {
@@ -68,7 +69,8 @@ export function ruleCardOf(keyframe: Keyframe, attention: Attention): RuleCard |
   const known = frame.isIsrAsked === true && hasConditions(decision) ? 0 : (evaluated ?? Infinity);
   const isOpen =
     frame.asked !== undefined || checked?.isOpen === true || known < decision.checks.length;
-  const values = valuesOf(decision, { known, isOpen, hasMinimum: isAbout(frame, 'minIsr') });
+  const slowest = isOpen || frame.cluster !== undefined ? [] : slowestFollowers(frame.view);
+  const values = valuesOf(decision, { known, slowest, hasMinimum: isAbout(frame, 'minIsr') });
   // Under several comparisons, a setting would seem to belong to the last.
   const hasSetting =
     values.terms.length > 0 && kind !== 'acknowledges' && isIntroduced(frame, 'logEndOffset');
@@ -188,10 +190,14 @@ function hasConditions({ decider, checks, verdict }: Decision): boolean {
   );
 }
 
-/** `known` is how many of MiniKafka's conditions have been evaluated. */
+/** `known` is how many of MiniKafka's conditions have been evaluated. The positions of the `slowest` followers are amber, as their bars are. */
 function valuesOf(
   decision: Decision,
-  { known, isOpen, hasMinimum }: { known: number; isOpen: boolean; hasMinimum: boolean },
+  {
+    known,
+    slowest,
+    hasMinimum,
+  }: { known: number; slowest: readonly unknown[]; hasMinimum: boolean },
 ): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
   const { positions, checks: all, verdict } = decision;
   // Every condition has a line. Of several comparisons, the card shows the one that failed, or else the one that the step is about.
@@ -202,13 +208,11 @@ function valuesOf(
   const checks = isList || deciding === undefined ? all : [deciding];
   const [only, second] = checks;
   if (only !== undefined && second === undefined && 'left' in only) return comparisonOf(only);
-  const values = positions.map(({ value }) => value ?? -1);
-  const [lowest, highest] = [Math.min(...values), Math.max(...values)];
   return {
     sign: null,
     terms: positions.map((term) => ({
       text: term.value === null ? '?' : grouped(term.value),
-      tone: !isOpen && lowest < highest && (term.value ?? -1) === lowest ? 'warn' : 'plain',
+      tone: slowest.includes(term.broker) ? 'warn' : 'plain',
       label: labelText(term),
       broker: term.broker,
       isEpoch: false,

@@ -8,7 +8,6 @@ import {
   edgeOf,
   glyph,
   hexagon,
-  line,
   ORIGIN,
   raised,
   rect,
@@ -47,22 +46,12 @@ export const downCard = explainedMark<{ box: Box }>(
   { box: SAMPLE_BOX },
 );
 
-/** A tint would muddy the grey of a broker that is down. */
-export const outline = explainedMark<{ box: Box; tone: Tone; isDown?: boolean }>(
+export const outline = explainedMark<{ box: Box; tone: Tone }>(
   'outline',
-  'cards',
-  ({ box, tone, isDown }, { k }) => {
-    const colour = edgeOf(tone, 'accent');
-    const fillOpacity = isDown === true ? 0 : tone === 'plain' ? 0.025 : 0.08;
-    return [
-      rect(box, cornerOf(box, k), {
-        fill: colour,
-        fillOpacity,
-        stroke: colour,
-        strokeWidth: 2 * k,
-      }),
-    ];
-  },
+  'tracks',
+  ({ box, tone }, { k }) => [
+    rect(box, cornerOf(box, k), { stroke: edgeOf(tone, 'accent'), strokeWidth: 2.5 * k }),
+  ],
   { box: SAMPLE_BOX, tone: 'plain' },
 );
 
@@ -85,28 +74,19 @@ interface IsrLook {
   readonly tone: Tone;
 }
 
-export const isrGround = plainMark<IsrLook>('isr-ground', 'ground', ({ box, radius, tone }) => [
-  rect(box, radius, { fill: `${tone}-bg` }),
-]);
-
-/** It lies over the rows, so that it can be seen to sweep across one. */
-export const isrEdge = explainedMark<IsrLook>(
+export const isrGround = explainedMark<IsrLook>(
   'enclosure',
-  'lines',
-  ({ box, radius, tone }, { k }) => [
-    rect(box, radius, { stroke: edgeOf(tone), strokeWidth: 1.8 * k }),
-  ],
+  'ground',
+  ({ box, radius, tone }) => [rect(box, radius, { fill: `${tone}-field` })],
   { box: grow(SAMPLE_BOX, 2), radius: 10, tone: 'ok' },
 );
 
-export const isrJoint = plainMark<{ from: number; to: number; tone: Tone }>(
-  'isr-joint',
-  'ground',
-  ({ from, to, tone }, { k }) => [
-    line(
-      [from, to].map((y) => ({ x: 0, y })),
-      { stroke: edgeOf(tone), strokeWidth: 1.8 * k },
-    ),
+/** It lies over the rows, so that it can be seen to sweep across one. At rest, it would only double a row's outline. */
+export const isrEdge = plainMark<IsrLook & { isSweeping?: boolean }>(
+  'isr-edge',
+  'lines',
+  ({ box, radius, tone, isSweeping }, { k }) => [
+    rect(box, radius, { stroke: isSweeping === true ? edgeOf(tone) : 'rim', strokeWidth: 2.5 * k }),
   ],
 );
 

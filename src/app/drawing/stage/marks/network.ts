@@ -176,12 +176,17 @@ export const fetchCarrier = explainedMark<CarrierProps>(
     const room = hasEpoch ? width - 2 * radius - 4 : width - 4;
     const fits = height >= small + 2 && widthOf(word, small, 600) <= room;
     return [
-      rect(boxAt(ORIGIN, size), Math.min(height / 2, 13 * k), {
-        fill: 'card',
-        stroke: edgeOf(tone, isBacking ? 'card' : 'ink2'),
-        strokeWidth: tone === 'plain' ? 1.5 : 2,
-        dash: isStuck ? '3 4' : undefined,
-      }),
+      ...raised(
+        boxAt(ORIGIN, size),
+        Math.min(height / 2, (isBacking ? 10 : 13) * k),
+        {
+          fill: 'card',
+          stroke: edgeOf(tone, isBacking ? 'card' : 'ink2'),
+          strokeWidth: tone === 'plain' ? 1.5 : 2,
+          dash: isStuck ? '3 4' : undefined,
+        },
+        isBacking ? 3 * k : 0,
+      ),
       text(fits ? word : '', { x: hasEpoch ? -radius : 0, y: -0.5 }, small, {
         fill: inkOf(tone, 'ink'),
         anchor: 'middle',
