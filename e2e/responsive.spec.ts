@@ -143,9 +143,13 @@ test('a presentation’s toolbar is clear of the stage and the steps', async ({
   page,
 }) => {
   await present(simulator, '#/kafka/follower-leaves-the-isr/14');
-  const toolbar = await boxOf(page.getByRole('toolbar', { name: 'Presenting' }));
-  expect(toolbar.top).toBeGreaterThanOrEqual((await boxOf(simulator.stage)).bottom);
-  expect(toolbar.left).toBeGreaterThanOrEqual((await boxOf(page.getByText(/^Step \d+ of/))).right);
+  const buttons = await page.getByRole('toolbar', { name: 'Presenting' }).getByRole('button').all();
+  const [stage, step] = [await boxOf(simulator.stage), await boxOf(page.getByText(/^Step \d+ of/))];
+  expect(buttons).toHaveLength(8);
+  for (const { top, bottom, left } of await Promise.all(buttons.map(boxOf))) {
+    expect(top).toBeGreaterThanOrEqual(stage.bottom);
+    expect(left >= step.right || bottom <= step.top).toBe(true);
+  }
 });
 
 test('at every size, the stage is in view with its control, and Next is within five Tabs @rest', async ({

@@ -127,6 +127,11 @@
     --size: max(24px, 24.5 * var(--u));
     border-radius: var(--radius-m);
   }
+  /* The caption is only seven buttons high, so Back stands beside Next. */
+  .column button:first-child {
+    position: absolute;
+    right: 100%;
+  }
   svg {
     display: block;
     width: 100%;

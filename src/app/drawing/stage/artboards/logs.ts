@@ -229,7 +229,7 @@ export function tagMarks(
 ): readonly Mark[] {
   const { art, density, rows, enclosures, tagged } = grid;
   const left = grid.left - density.pad;
-  const own = content.isr && density.tag > 0 ? isrTag(content.isr, grid, needs) : null;
+  const own = content.isr && tagged && density.tag > 0 ? isrTag(content.isr, grid, needs) : null;
   const taken = own?.control?.box ?? own?.target?.box;
   const right = own && taken ? own.x + rightOf(taken) : left;
   // A band beside the rows between them joins the enclosures, which are one set.
