@@ -15,6 +15,7 @@ import { arrowhead, fetchCarrier, fetchWidth, innerWire, port } from '../marks/n
 import { epochColour, ORIGIN, rect } from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { ORDER, targetOf } from './picture';
+import { opacityOf } from './wires';
 import { rowOf, type Grid, type PlacedRow } from './rows';
 
 type Way = readonly [home: Point, lane: Point, turn: Point, dock: Point];
@@ -101,7 +102,8 @@ export function fetchMarks(
     const known = source.bars.find((bar) => bar.follower === link.broker)?.to ?? null;
     const hasBar = source.barYs.has(link.broker);
     const way: Way = [
-      { x: grid.slotX(follower.next), y: follower.y },
+      // A log that ends before the window has words in its first slots.
+      { x: grid.slotX(follower.note === null ? follower.next : Infinity), y: follower.y },
       { x, y: follower.y },
       { x, y },
       { x: hasBar ? grid.slotX(fetch?.offset ?? known ?? source.next) : x, y },
@@ -124,13 +126,17 @@ export function fetchMarks(
     const colour = fetch?.record ? epochColour(fetch.record.epoch) : undefined;
     const at = (name: string, point: Point) => ({ key: `${name} ${link.broker}`, ...point });
     return [
-      innerWire(art, at(`fetch wire ${link.peer}`, ORIGIN), {
-        points: [start, lane, turn, end],
-        state: link.state,
-        isIdle: link.isIdle,
-        busy: colour,
-        isQuiet: link.state === 'open' && colour === undefined,
-      }),
+      innerWire(
+        art,
+        { ...at(`fetch wire ${link.peer}`, ORIGIN), opacity: opacityOf(link) },
+        {
+          points: [start, lane, turn, end],
+          state: link.state,
+          isIdle: link.isIdle,
+          busy: colour,
+          isQuiet: link.state === 'open' && colour === undefined,
+        },
+      ),
       ...(hasBar ? [] : [port(art, at('fetch port', dock), null)]),
       ...(hasHome && hasSlot && !isBlocked
         ? [
@@ -235,7 +241,8 @@ function carrierMarks(
   const size =
     record === null ? pill : { 0: home, 1: square(Math.min(slot.height, 32 * k)), 3: onBar }[stop];
   // A fetch that is wider than its slot begins where the slot does. At the edge of a row, it ends at its wire.
-  const from = way[stop].x + (isBeforeSlot ? grid.pitch + 2 * k : 0);
+  // Records that are about to arrive lie between two slots, so that they seem to have no offset.
+  const from = isBeforeSlot ? Math.min(way[0].x + 1.5 * grid.pitch, way[1].x + 6 * k) : way[stop].x;
   const x = from + (isAtEdge ? low - size.width : Math.max(0, size.width - grid.pitch + 4 * k)) / 2;
   const placing = { ...way[stop], x, way, stop, opacity: given.isCovered ? 0 : 1 };
   const target = isDelivered

@@ -1,10 +1,10 @@
 /** The marks in and above the tracks: records, offsets, high watermarks, bars and the ISR's tags. */
-import { pairs, range } from 'd3';
+import { range } from 'd3';
 import d from '#texts/descriptions';
 import t from '#texts/stage';
 import { bottomOf, boxAt, clamp, grow, rightOf, type Point } from '../../../ui/layout/geometry';
 import type { Content } from '../content/content';
-import { backedLabel, believedEpoch, crown, hollowCrown, isrGround, label } from '../marks/brokers';
+import { backedLabel, believedEpoch, crown, hollowCrown, label } from '../marks/brokers';
 import {
   BARS,
   epochStart,
@@ -22,7 +22,7 @@ import type { Mark } from '../marks/mark';
 import { chip, glyph, ORIGIN, rect, text, widthOf } from '../marks/shapes';
 import { badgeOf, crownOn } from './heads';
 import { CONTROL, ORDER, targetOf, type ControlNeeds } from './picture';
-import { type Grid, type PlacedRow } from './rows';
+import { rowOf, type Grid, type PlacedRow } from './rows';
 
 const QUIET = { fill: 'ink2', weight: 500 } as const;
 /** The width of the control for min.insync.replicas. */
@@ -232,18 +232,26 @@ export function tagMarks(
   const own = content.isr && tagged && density.tag > 0 ? isrTag(content.isr, grid, needs) : null;
   const taken = own?.control?.box ?? own?.target?.box;
   const right = own && taken ? own.x + rightOf(taken) : left;
-  // A band beside the rows between them joins the enclosures, which are one set.
-  const joints = pairs(enclosures).map(([{ box, radius, tone }, below], at) => {
-    const y = bottomOf(box) - radius;
-    const band = { x: 0, y, width: 0.7 * density.pad, height: below.box.y + radius - y };
-    return isrGround(art, { key: `joint ${at}`, x: left, y: 0 }, { box: band, radius: 0, tone });
-  });
+  // A further enclosure has a tag too, unless the rows leave no gap for it.
+  const further = enclosures
+    .slice(density.hasOneTag || own === null ? Infinity : 1)
+    .map(({ members, tone }, at) => {
+      const text = t().alsoInIsr;
+      const place = {
+        key: `isr ${at + 1}`,
+        x: left + tagWidth(text, art) / 2,
+        y: rowOf(grid, members[0])?.tagY ?? 0,
+      };
+      return tag(art, place, { text, tone, look: 'solid', height: density.tag });
+    });
+  const rightAt = (row: PlacedRow): number =>
+    row === tagged
+      ? right
+      : left + (further.some(({ y }) => y === row.tagY) ? tagWidth(t().alsoInIsr, art) : 0);
   return [
-    ...joints,
+    ...further,
     ...(own ? [own] : []),
-    ...rows.flatMap((row) =>
-      watermarkMarks(row, grid, content, (row === tagged ? right : left) + 5 * art.k),
-    ),
+    ...rows.flatMap((row) => watermarkMarks(row, grid, content, rightAt(row) + 5 * art.k)),
   ];
 }
 

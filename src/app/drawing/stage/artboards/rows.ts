@@ -97,8 +97,10 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     rows.find(({ inIsr }) => inIsr) ??
     rows[0];
   const tagged = (density.hasOneTag ? undefined : rows.find(({ inIsr }) => inIsr)) ?? main;
+  const opensEnclosure = (row: Row): boolean =>
+    !density.hasOneTag && row.inIsr && rows[rows.indexOf(row) - 1]?.inIsr !== true;
   const hasTag = (row: Row | undefined): boolean =>
-    tag > 0 && row !== undefined && (row === tagged || leads(row));
+    tag > 0 && row !== undefined && (row === tagged || leads(row) || opensEnclosure(row));
   const gaps = rows.map((row, at) => {
     const above = rows[at - 1];
     if (above === undefined) return 0;

@@ -72,7 +72,10 @@ export function ruleMarks(rule: RuleCard, box: Box, art: Artboard): readonly Mar
 }
 
 function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Artboard): Shape[] {
-  const pitch = Math.min(room.width / terms.length, (sign === null ? 7 : 12) * small);
+  const pitch = Math.min(
+    room.width / terms.length,
+    (sign === null && terms.length > 1 ? 7 : 12) * small,
+  );
   const hasChips = terms.length > 3 && pitch < 4.4 * small;
   const labels = terms.map(({ label: words }) =>
     hasChips ? [''] : wrapped(words, { room: pitch - 2, size: small, weight: 500 }),

@@ -61,6 +61,10 @@ export function clientWire(
   return [start, start, { x: busX, y: level }, ...end];
 }
 
+export function opacityOf({ isAside }: Link): number {
+  return isAside === true ? 0.4 : 1;
+}
+
 function signRadius({ art, rows }: Grid): number {
   return Math.min(Math.max(9, 13 * art.k), (rows[0]?.base ?? 0) / 2 + 1);
 }
@@ -216,7 +220,7 @@ export function wireMarks(
       marks.push(
         (typeof peer === 'number' || busy !== undefined ? innerWire : wire)(
           art,
-          { key: `${key} wire ${at}`, ...ORIGIN },
+          { key: `${key} wire ${at}`, ...ORIGIN, opacity: opacityOf(link) },
           {
             points,
             state,

@@ -28,11 +28,16 @@ export function pointedAt(
   return isStop && !isOverview ? frame.subject.highlights : [];
 }
 
-/** Whether free play rests at the frame that a step of its story shows. */
-export function isFreeStep({ frame: { staging, summary, index }, isStop }: Keyframe): boolean {
+/** Whether free play rests at a step of its story, either at its deciding event or at its end. */
+export function isFreeStep({ frame, isStop }: Keyframe): boolean {
   return (
-    isStop && staging.use === 'free play' && summary?.isStep === true && summary.frame === index
+    isStop && frame.staging.use === 'free play' && (frame.subject.isNamed || isDeciding(frame))
   );
+}
+
+/** Whether the frame has the event that its step is named after. */
+export function isDeciding({ summary, index }: FrameData): boolean {
+  return summary?.isStep === true && summary.frame === index;
 }
 
 export function isIntroduced({ staging }: FrameData, highlight: Highlight): boolean {

@@ -19,6 +19,7 @@ export function comparisonOf(relation: Relation): Pick<RuleCard, 'terms' | 'sign
     text: texts[at] ?? '',
     tone: 'plain',
     label: labelText(term),
+    broker: term.broker,
     isEpoch: term.unit === 'leaderEpoch' && term.value !== null,
   }));
   return { terms, sign: SIGNS[relation.operator], lines: [] };

@@ -172,6 +172,8 @@ export interface Link {
   /** On a link to the controller: how much of the session has passed without a heartbeat, from 0 to 1. */
   readonly silence: number | null;
   readonly showsHeartbeat: boolean;
+  /** Set if the step is about something else, so that the wire is faint. */
+  readonly isAside?: boolean;
   /** Set if the sign stands for all of a node's faulty links, which one click restores. */
   readonly isolated?: NodeId | undefined;
   readonly description: string;

@@ -5,7 +5,7 @@ import { sessionCheck } from '#engine/rule/of-state';
 import cards from '#texts/cards';
 import t from '#texts/rule-card';
 import type { Keyframe } from '../motion/keyframe';
-import { isFreeStep } from './attention';
+import { isDeciding, isFreeStep } from './attention';
 import { comparisonOf } from './comparison';
 import type { RuleCard } from './content';
 import { absenceOf } from './controller';
@@ -28,7 +28,8 @@ function sessionWait(view: FrameView, broker: BrokerId, verdict: string): RuleCa
 /** Null unless free play rests at a step, where the card would otherwise show how the high watermark is computed. */
 export function faultRuleOf(keyframe: Keyframe): RuleCard | null {
   const { view, subject, event, cluster, rule, asked } = keyframe.frame;
-  if (!isFreeStep(keyframe) || rule.verdict.kind !== 'highWatermark') return null;
+  if (!isFreeStep(keyframe) || !isDeciding(keyframe.frame) || rule.verdict.kind !== 'highWatermark')
+    return null;
   if (cluster !== undefined || asked !== undefined) return null;
   if (event.type === 'ClientConfigured' && event.config['acks'] !== undefined) {
     const acks = String(event.config['acks']);

@@ -11,7 +11,7 @@ import { describeIsr } from './describe';
 import { flightsOf } from './flights';
 import { linksOf } from './links';
 import { windowOf } from './logs';
-import { outlined } from './outlines';
+import { outlined, withAsides } from './outlines';
 import { rowsOf } from './rows';
 import { ruleCardOf } from './rule-card';
 
@@ -28,13 +28,15 @@ export function contentOf(keyframe: Keyframe, slots: number, attention: Attentio
   };
   const { fetches, requests } = flightsOf({ ...keyframe, flights }, selected);
   const rule = ruleCardOf({ ...keyframe, flights }, attention);
+  const rows = outlined(rowsOf(frame, window), keyframe, attention, rule);
+  const links = linksOf(frame, [...fetches, ...requests], cards);
   return {
     ...cards,
-    rows: outlined(rowsOf(frame, window), keyframe, attention, rule),
+    rows,
     window,
     isr: isrTag(frame),
     rule,
-    links: linksOf(frame, [...fetches, ...requests], cards),
+    links: isFreeStep(keyframe) ? withAsides(links, rows, [...fetches, ...requests], frame) : links,
     fetches,
     requests,
     pointsAt: pointedCard(keyframe, attention),

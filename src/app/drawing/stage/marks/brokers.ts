@@ -74,20 +74,18 @@ interface IsrLook {
   readonly tone: Tone;
 }
 
-export const isrGround = explainedMark<IsrLook>(
-  'enclosure',
-  'ground',
-  ({ box, radius, tone }) => [rect(box, radius, { fill: `${tone}-field` })],
-  { box: grow(SAMPLE_BOX, 2), radius: 10, tone: 'ok' },
-);
+export const isrGround = plainMark<IsrLook>('isr-ground', 'ground', ({ box, radius, tone }) => [
+  rect(box, radius, { fill: `${tone}-bg` }),
+]);
 
-/** It lies over the rows, so that it can be seen to sweep across one. At rest, it would only double a row's outline. */
-export const isrEdge = plainMark<IsrLook & { isSweeping?: boolean }>(
-  'isr-edge',
+/** It lies over the rows, so that it can be seen to sweep across one. */
+export const isrEdge = explainedMark<IsrLook>(
+  'enclosure',
   'lines',
-  ({ box, radius, tone, isSweeping }, { k }) => [
-    rect(box, radius, { stroke: isSweeping === true ? edgeOf(tone) : 'rim', strokeWidth: 2.5 * k }),
+  ({ box, radius, tone }, { k }) => [
+    rect(box, radius, { stroke: edgeOf(tone), strokeWidth: 1.8 * k }),
   ],
+  { box: grow(SAMPLE_BOX, 2), radius: 10, tone: 'ok' },
 );
 
 interface Badge {

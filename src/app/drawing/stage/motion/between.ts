@@ -6,15 +6,10 @@ import type { Mark, Scale } from '../marks/mark';
 import { ORIGIN } from '../marks/shapes';
 import { tween, type Timing } from './tween';
 
-function enclosureMarks(
-  scale: Scale,
-  key: string,
-  enclosure: Enclosure,
-  isSweeping = false,
-): Mark[] {
+function enclosureMarks(scale: Scale, key: string, enclosure: Enclosure): Mark[] {
   return [
     isrGround(scale, { key: `ground ${key}`, ...ORIGIN }, enclosure),
-    isrEdge(scale, { key: `edge ${key}`, ...ORIGIN }, { ...enclosure, isSweeping }),
+    isrEdge(scale, { key: `edge ${key}`, ...ORIGIN }, enclosure),
   ];
 }
 
@@ -48,29 +43,18 @@ export function marksBetween(
     const sources = sharing(is, from);
     if (sources.length === 0) after.unshift(...enclosureMarks(scale, `${at} 0`, is));
     for (const [place, was] of sources.entries()) {
-      const isSweeping = was.members.join() !== is.members.join();
-      const end = enclosureMarks(
-        scale,
-        `${at} ${place}`,
-        {
-          ...is,
-          box: sources.length === 1 ? is.box : pieceOf(is, was, sources),
-        },
-        isSweeping,
-      );
+      const end = enclosureMarks(scale, `${at} ${place}`, {
+        ...is,
+        box: sources.length === 1 ? is.box : pieceOf(is, was, sources),
+      });
       const isStill = sources.length === 1 && JSON.stringify(was) === JSON.stringify(is);
       before.push(
         ...(isStill
           ? end
-          : enclosureMarks(
-              scale,
-              `${at} ${place}`,
-              {
-                ...was,
-                box: pieceOf(was, is, sharing(was, to)),
-              },
-              isSweeping,
-            )),
+          : enclosureMarks(scale, `${at} ${place}`, {
+              ...was,
+              box: pieceOf(was, is, sharing(was, to)),
+            })),
       );
       after.unshift(...end);
     }
