@@ -101,18 +101,22 @@ export function fetchMarks(
     const [fetch] = own;
     const known = source.bars.find((bar) => bar.follower === link.broker)?.to ?? null;
     const hasBar = source.barYs.has(link.broker);
+    const offset = fetch?.offset ?? known ?? source.next;
     const way: Way = [
       // A log that ends before the window has words in its first slots.
       { x: grid.slotX(follower.note === null ? follower.next : Infinity), y: follower.y },
       { x, y: follower.y },
       { x, y },
-      { x: hasBar ? grid.slotX(fetch?.offset ?? known ?? source.next) : x, y },
+      { x: hasBar ? grid.slotX(offset) : x, y },
     ];
     const [home, lane, turn, dock] = way;
     const hasHome = isInView && follower.note === null && follower.state !== 'down';
     const edge = grid.edgeX(Infinity);
-    const start = { ...home, x: hasHome ? home.x + grid.record.width / 2 : edge };
-    const end = hasBar ? { ...dock, x: dock.x - grid.pitch / 2 + 9 * art.k } : dock;
+    const start = {
+      ...home,
+      x: hasHome ? home.x + ((hasSlot ? 1 : -1) * grid.record.width) / 2 : edge,
+    };
+    const end = hasBar ? { ...dock, x: grid.edgeX(offset) + 9 * art.k } : dock;
     // A fetch that cannot leave takes the place of its slot.
     const isBlocked = own.some(
       (each) => each.isStuck && each.at === 'requester' && !each.isResponse,

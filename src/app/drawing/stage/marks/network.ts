@@ -225,7 +225,7 @@ export const token = explainedMark<RequestLook & { angle: number; isBacking: boo
     const isVerdict = name === 'check' || name === 'cross';
     const paint = {
       fill: isVerdict ? edgeOf(tone) : 'card',
-      stroke: edgeOf(tone),
+      stroke: edgeOf(tone, isBacking ? 'card' : 'ink2'),
       strokeWidth: 1.5,
       dash: isStuck ? '3 4' : undefined,
     };
