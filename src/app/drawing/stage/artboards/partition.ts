@@ -11,11 +11,12 @@ import type { Artboard } from './artboards';
 import { placeCard } from './cards';
 import { fetchMarks } from './fetches';
 import { headMarks } from './heads';
-import { barMarks, keyMarks, logMarks, rulerMarks, tagMarks } from './logs';
+import { barMarks, keyMarks, logMarks, rulerMarks } from './logs';
 import { byLayer, ORDER, targetOf, type ControlNeeds, type Picture } from './picture';
 import { requestMarks, routeOf } from './requests';
 import { controlsPlace, gridOf, rowsArtboard, slotBox, type Grid } from './rows';
 import { ruleMarks } from './rule-card';
+import { tagMarks } from './tags';
 import { wireMarks, type CardBoxes } from './wires';
 
 /** How many records of a log an artboard shows. */

@@ -12,7 +12,7 @@ import type { Request } from '../content/content';
 import type { Mark } from '../marks/mark';
 import { count, requestCard, token } from '../marks/network';
 import type { Artboard } from './artboards';
-import { copyMark } from './fetches';
+import { copyMark } from './carriers';
 import { ORDER, targetOf } from './picture';
 import { rowOf, type Grid } from './rows';
 import { clientWire, type CardBoxes } from './wires';

@@ -62,7 +62,7 @@ export function clientWire(
 }
 
 export function opacityOf({ isAside }: Link): number {
-  return isAside === true ? 0.4 : 1;
+  return isAside === true ? 0.55 : 1;
 }
 
 function signRadius({ art, rows }: Grid): number {

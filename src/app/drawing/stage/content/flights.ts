@@ -198,7 +198,7 @@ function requestOf(flight: Flight, frame: FrameData, isStep: boolean): Request {
     summary.says === 'appended' ? summary.offset : message.kind === 'Produce' ? logEnd : null;
   const isRejected = tone === 'bad' && flight.state !== 'lost';
   const isRoutine =
-    (!traveller.isStuck || isStranded(flight, view)) &&
+    (!traveller.isStuck || (frame.staging.use === 'free play' && isStranded(flight, view))) &&
     !isRejected &&
     !isAbout(frame, highlight) &&
     highlight !== 'metadata';
