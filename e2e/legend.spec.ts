@@ -24,7 +24,9 @@ for (const width of [1366, 320]) {
       const button = page.getByRole('button', { name: 'Legend' });
       await button.click();
       const legend = page.getByRole('dialog', { name: 'Legend' });
-      await expect(legend).toContainText('The in-sync replicas');
+      await expect(legend).toContainText(
+        name === 'the cluster view' ? 'A replica in the ISR' : 'The in-sync replicas',
+      );
       if (url === LESSON) expect(await violations(page)).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(legend).toBeHidden();

@@ -38,7 +38,7 @@ test('frames become SVG files and a handout', async ({ simulator, page }) => {
     await simulator.press('End');
     const headline = await page.getByTestId('caption-text').locator('h2').innerText();
     const caption = headline.replaceAll('\u00a0', ' ');
-    await page.getByRole('button', { name: 'Export' }).click();
+    await simulator.more('Export');
     await page.getByRole('radio', { name: 'Picture' }).check();
     const dialog = page.getByRole('dialog');
     const download = async () => {

@@ -30,7 +30,7 @@ export async function presentationProblems(
     await simulator.expectHash(hash);
     await simulator.idle();
     await expect(currentStep(page)).toBeVisible();
-    await expect(simulator.stage.locator('svg text').first()).toBeVisible();
+    await expect(simulator.stage.locator('svg text', { hasText: /\S/ }).first()).toBeVisible();
     const walked = await walk(page, { least: minFontPx, small, brokers: config.brokers });
     // No step or question was left out. The opening counts as a step, and so do a lesson's takeaway and its Try it.
     expect({ id, steps: walked.steps, questions: walked.questions }).toEqual({

@@ -41,7 +41,7 @@ async function stageProblems(
   await simulator.open(`#/${modelId}/${id}/0`);
   await expect(simulator.title).toContainText(scenario.title);
 
-  await simulator.stage.locator('svg text').first().waitFor();
+  await simulator.stage.locator('svg text', { hasText: /\S/ }).first().waitFor();
   const snapshots = await walkStage(simulator.page, everyFrame ? 'frame' : 'step');
   const problems: string[] = [];
   const steps = [scenario.start, ...scenario.steps.map(({ beat }) => beat)];

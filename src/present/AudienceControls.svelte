@@ -130,6 +130,7 @@
   /* The caption is only seven buttons high, so Back stands beside Next. */
   .column button:first-child {
     position: absolute;
+    top: 0;
     right: 100%;
   }
   svg {

@@ -345,6 +345,7 @@
   }
   /* Its size follows from the room alone: what is drawn in it never moves the rest. */
   .stage {
+    background: var(--stage);
     flex: 3 1 350px;
     min-width: 0;
     contain: strict;

@@ -114,7 +114,9 @@ export function fetchMarks(
           isQuiet: link.state === 'open' && colour === undefined,
         },
       ),
-      ...(hasBar ? [] : [port(art, at('fetch port', dock), null)]),
+      ...(hasBar && (source.bars.length > 0 || fetch)
+        ? []
+        : [port(art, at('fetch port', end), null)]),
       ...(hasHome && hasSlot && !isBlocked
         ? [
             emptySlot(art, at(`slot ${follower.next}`, home), {
@@ -123,12 +125,8 @@ export function fetchMarks(
             }),
           ]
         : []),
-      // A fetch with its leader epoch is too wide to leave room for an arrow.
-      ...(fetch &&
-      link.state === 'open' &&
-      !link.isIdle &&
-      (fetch.isResponse || !hasBar || fetch.epoch === null)
-        ? [directionOf(fetch, { way, start, colour }, grid)]
+      ...(fetch && link.state === 'open' && !link.isIdle
+        ? directionOf(fetch, { way, start, end, colour }, grid)
         : []),
       ...own.flatMap((each) => carrierMarks(each, way, { grid, source, content })),
     ];
@@ -139,29 +137,27 @@ export function fetchMarks(
 /** A request's arrow points at the place where it waits, and a response's into the follower's slot. */
 function directionOf(
   fetch: Fetch,
-  {
+  wire: { way: Way; start: Point; end: Point; colour: string | undefined },
+  { art, pitch, density }: Grid,
+): readonly Mark[] {
+  const {
     way: [, lane, turn, dock],
     start,
+    end,
     colour = 'ink3',
-  }: { way: Way; start: Point; colour: string | undefined },
-  { art, pitch, density }: Grid,
-): Mark {
-  const { k } = art;
+  } = wire;
+  const { k, small } = art;
   const key = `direction ${fetch.requester} ${fetch.isResponse}`;
-  if (fetch.isResponse)
-    return arrowhead(art, { key, x: start.x + 5 * k, y: start.y }, { angle: 180, colour });
+  const arrow = (x: number, y: number, angle: number, size: number) => [
+    arrowhead(art, { key, x, y }, { angle, colour, size }),
+  ];
+  if (fetch.isResponse) return arrow(start.x + 5 * k, start.y, 180, 22 * k);
   const side = Math.sign(lane.y - turn.y);
-  if (dock.x === lane.x)
-    return arrowhead(
-      art,
-      { key, x: lane.x, y: dock.y + side * 12 * k },
-      { angle: -90 * side, colour, size: 18 * k },
-    );
+  if (dock.x === lane.x) return arrow(lane.x, dock.y + side * 12 * k, -90 * side, 18 * k);
+  const size = Math.min(18 * k, 1.4 * density.bar);
+  if (fetch.at === 'requester') return arrow(end.x + 2 * k, end.y, 180, size);
+  // A fetch that is too low for its word is an arrow itself, and one with its leader epoch leaves no room for one.
+  if (density.bar < small + 3 || fetch.epoch !== null) return [];
   const width = fetchWidth(fetch, art);
-  const x = dock.x + Math.max(width / 2, width - pitch / 2 + 2 * k) + 6 * k;
-  return arrowhead(
-    art,
-    { key, x, y: dock.y },
-    { angle: 180, colour, size: Math.min(18 * k, 1.4 * density.bar) },
-  );
+  return arrow(dock.x + Math.max(width / 2, width - pitch / 2 + 2 * k) + 6 * k, dock.y, 180, size);
 }

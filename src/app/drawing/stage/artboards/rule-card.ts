@@ -133,7 +133,6 @@ function lineShapes(
   const size =
     lines.length === 1 ? body + 2 * k : lines.length <= 3 && verdict === null ? body : small;
   const pitch = 1.36 * size;
-  const x = room.x + 6 * k;
   const indent = lines.some(({ broker }) => broker !== undefined) ? 1.8 * size : 0;
   const width = room.width - indent;
   const middle = room.x + room.width / 2;
@@ -145,6 +144,9 @@ function lineShapes(
       isFirst: at === 0,
     })),
   );
+  // Lines that lead to a verdict stand next to its arrow.
+  const widest = indent + Math.max(...rows.map((row) => widthOf(row.text, size, 600)));
+  const x = Math.max(room.x + 6 * k, verdict === null ? 0 : rightOf(room) - widest - 14 * k);
   return rows.flatMap(({ text: words, tone, broker, isFirst }, at) => {
     const y = room.height / 2 + (at - (rows.length - 1) / 2) * pitch;
     return [
