@@ -28,7 +28,7 @@ test('a link is cut by a click on the middle of its button, and restored by one 
   await button(page, 'Disconnect broker 3 from broker 1').click();
   const sign = await boxOf(button(page, 'Reconnect broker 3 to broker 1'));
   // The wire runs up in the second lane to the right of its sign.
-  await page.mouse.click(sign.x + 1.67 * sign.width, sign.y - sign.height);
+  await page.mouse.click(sign.x + 1.43 * sign.width, sign.y - sign.height);
   await expect(button(page, 'Disconnect broker 3 from broker 1')).toBeVisible();
 });
 
