@@ -10,12 +10,37 @@ import { contentOf } from './partition';
 const contentAt = (frame: FrameData) =>
   contentOf({ frame, flights: frame.transition.flights, isStop: true }, 7);
 
-async function after(command: Command) {
-  const commands: Command[] = [{ type: 'advanceClock', ms: 600 }, command];
+const LINK_FAULTS = (
+  [
+    [1, 'controller', 'Broker 1 is not fenced yet'],
+    [3, 'controller', 'Broker 3 is not fenced yet'],
+    [3, 1, 'Broker 3 cannot fetch'],
+    [2, 1, 'Broker 2 cannot fetch'],
+  ] as const
+).map(([node, peer, verdict]) => ({
+  ends: `${node} and ${peer}`,
+  command: { type: 'disconnect', node, peer } as const,
+  verdict,
+}));
+
+async function after(...given: Command[]) {
+  const commands: Command[] = [{ type: 'advanceClock', ms: 600 }, ...given];
   const frames = await framesOf('dead-follower', { commands, isFreePlay: true });
   const step = frames.findLast(({ summary, index }) => summary?.isStep && summary.frame === index);
   return contentAt(defined(step));
 }
+
+test.each(
+  LINK_FAULTS.flatMap((older) =>
+    LINK_FAULTS.filter((each) => each !== older).map((newer) => ({ older, newer })),
+  ),
+)(
+  'a disconnection of $newer.ends has its own rule card after one of $older.ends',
+  async ({ older, newer }) => {
+    const { rule } = await after(older.command, { type: 'advanceClock', ms: 300 }, newer.command);
+    expect(rule?.verdict).toBe(newer.verdict);
+  },
+);
 
 test('a disconnected follower names its link, and the rule card says what follows', async () => {
   const { rows, rule } = await after({ type: 'disconnect', node: 3, peer: 1 });

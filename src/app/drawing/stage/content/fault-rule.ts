@@ -1,5 +1,6 @@
 /** The rule card of a step about a fault or a new setting, in which nothing is decided yet. It says what follows. */
-import type { BrokerId } from '#core/ids';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId, EndPoint } from '#core/ids';
 import type { FrameView } from '#core/view';
 import { sessionCheck } from '#engine/rule/of-state';
 import cards from '#texts/cards';
@@ -9,7 +10,7 @@ import { isDeciding, isFreeStep } from './attention';
 import { comparisonOf } from './comparison';
 import type { RuleCard } from './content';
 import { absenceOf } from './controller';
-import { describeFault, faultsOf, followerOn } from './faults';
+import { describeFault, faultsOf, followerOn, isBetween } from './faults';
 import { pendingChanges } from './replicas';
 
 function consequence(text: string, verdict: string, who = t().consequence): RuleCard {
@@ -23,6 +24,14 @@ function sessionWait(view: FrameView, broker: BrokerId, verdict: string): RuleCa
   if (check === null || !('left' in check) || check.isMet) return null;
   const setting = 'broker.session.timeout.ms';
   return { ...comparisonOf(check), setting, who: t().controllerWaits, verdict, tone: 'warn' };
+}
+
+/** The two ends of the link that an event has changed; null if the event is not about a single link. */
+function linkChangedBy(event: SimulationEvent): readonly EndPoint[] | null {
+  if (event.type === 'LinkChanged') return [event.from, event.to];
+  return event.type === 'ConnectionChanged' && event.peer !== null
+    ? [event.node, event.peer]
+    : null;
 }
 
 /** Null unless free play rests at a step, where the card would otherwise show how the high watermark is computed. */
@@ -58,13 +67,14 @@ export function faultRuleOf(keyframe: Keyframe): RuleCard | null {
           consequence(t().isSilent(node), t().staysInIsr(node), t().untilTimeout))
       : null;
   }
+  const ends = linkChangedBy(event);
   for (const fault of subject.highlights.includes('network') ? faultsOf(view) : []) {
     const { owner, peer, state, oneWay, from } = fault;
     const isSubject =
       subject.highlights[0] === 'network'
         ? subject.brokers.includes(Number(owner))
         : peer === 'client';
-    if (!isSubject || state === 'slow') continue;
+    if (!(ends === null ? isSubject : isBetween(fault, ends)) || state === 'slow') continue;
     const follower = followerOn(view, fault);
     const cause = describeFault(fault);
     if (follower !== undefined) return consequence(cause, t().cannotFetch(follower));
