@@ -11,6 +11,15 @@ export interface Operand {
 
 export type Operator = '<' | '<=' | '=' | '!=' | '>=' | '>';
 
+export const OPERATOR_SIGNS: Readonly<Record<Operator, string>> = {
+  '<': '<',
+  '<=': '≤',
+  '=': '=',
+  '!=': '≠',
+  '>=': '≥',
+  '>': '>',
+};
+
 /** One comparison a rule made, with the result. `subject` groups rows, for example `broker 2`. */
 export interface Comparison {
   readonly left: Operand;

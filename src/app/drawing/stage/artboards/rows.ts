@@ -81,7 +81,7 @@ export function gridOf(content: Content, given: Artboard, needs: ControlNeeds | 
     row.crown === 'deposed'
       ? row === deposed
       : row.crown === 'leader' || Boolean(row.watermark?.flag);
-  // The bar of a nearer follower lies nearer to that follower, so that no two wires cross.
+  // The bar of a nearer follower lies nearer to that follower, so that the followers' wires nest.
   const linesOf = (row: Row): readonly number[] => {
     const others = rows.filter(
       ({ broker }) => bar > 0 && leads(row) && row.followers.includes(broker),

@@ -1,4 +1,4 @@
-/** What stands in the gaps above the rows: the ISR's tags, and the high watermarks with their flags. */
+/** The marks in the gaps above the rows: the ISR's tags, and the high watermarks with their flags. */
 import t from '#texts/stage';
 import { bottomOf, boxAt, clamp, rightOf } from '../../../ui/layout/geometry';
 import type { Content } from '../content/content';

@@ -1,17 +1,8 @@
 /** A relation as the rule card shows it: two values, and the sign between them. */
-import type { Operator } from '#core/why';
+import { OPERATOR_SIGNS } from '#core/why';
 import type { Relation } from '#engine/rule/rule';
 import { labelText, valueTexts } from '#engine/rule/words';
 import type { RuleCard, Term } from './content';
-
-export const SIGNS: Readonly<Record<Operator, string>> = {
-  '<': '<',
-  '<=': '≤',
-  '=': '=',
-  '!=': '≠',
-  '>=': '≥',
-  '>': '>',
-};
 
 export function comparisonOf(relation: Relation): Pick<RuleCard, 'terms' | 'sign' | 'lines'> {
   const texts = valueTexts(relation);
@@ -22,5 +13,5 @@ export function comparisonOf(relation: Relation): Pick<RuleCard, 'terms' | 'sign
     broker: term.broker,
     isEpoch: term.unit === 'leaderEpoch' && term.value !== null,
   }));
-  return { terms, sign: SIGNS[relation.operator], lines: [] };
+  return { terms, sign: OPERATOR_SIGNS[relation.operator], lines: [] };
 }

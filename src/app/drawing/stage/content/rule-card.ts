@@ -3,6 +3,7 @@ import { endsOf } from '#core/flight';
 import { ISR_CONDITIONS } from '#core/isr-conditions';
 import type { Highlight } from '#core/subject';
 import { brokerOf, type FrameView } from '#core/view';
+import { OPERATOR_SIGNS } from '#core/why';
 import { checkOf, decided } from '#engine/rule/checks';
 import type { Check, Decision, Verdict } from '#engine/rule/rule';
 import { deciderText, labelText, valueTexts, verdictText } from '#engine/rule/words';
@@ -12,7 +13,7 @@ import t from '#texts/rule-card';
 import type { FrameData } from '#worker/protocol/index';
 import type { Keyframe } from '../motion/keyframe';
 import { isAbout, isIntroduced, pointedAt, type Attention } from './attention';
-import { comparisonOf, SIGNS } from './comparison';
+import { comparisonOf } from './comparison';
 import type { RuleCard, Tone, Words } from './content';
 import { factsOf } from './facts';
 import { faultRuleOf } from './fault-rule';
@@ -234,7 +235,7 @@ function lineOf(
       tone: 'plain',
     };
   const [left, right] = valueTexts(check);
-  const sign = isKnown ? SIGNS[check.operator] : '?';
+  const sign = isKnown ? OPERATOR_SIGNS[check.operator] : '?';
   return {
     text: `${isKnown ? t().answer(conditions()[condition], check.isMet) : t().question(conditions()[condition])} (${left} ${sign} ${right})`,
     tone: isKnown ? (check.isMet ? 'ok' : 'bad') : 'plain',

@@ -1,5 +1,5 @@
 import { grouped } from '#i18n/words';
-import type { Comparison, Operator } from '#core/why';
+import { OPERATOR_SIGNS, type Comparison, type Operator } from '#core/why';
 
 /** A reason's comparisons as a table: a row each; where several subjects share them, with a column per subject. */
 export interface WhyTable {
@@ -20,14 +20,6 @@ export interface WhyCell {
   readonly text: string;
 }
 
-const SIGN: Readonly<Record<Operator, string>> = {
-  '<': '<',
-  '<=': '≤',
-  '=': '=',
-  '!=': '≠',
-  '>=': '≥',
-  '>': '>',
-};
 const OPPOSITE: Readonly<Record<Operator, Operator>> = {
   '<': '>=',
   '<=': '>',
@@ -38,7 +30,7 @@ const OPPOSITE: Readonly<Record<Operator, Operator>> = {
 };
 
 function nameOf({ left, operator, right }: Comparison): string {
-  return right.name === '' ? left.name : `${left.name} ${SIGN[operator]} ${right.name}`;
+  return right.name === '' ? left.name : `${left.name} ${OPERATOR_SIGNS[operator]} ${right.name}`;
 }
 
 function cellOf({ left, operator, right, holds }: Comparison): WhyCell {
@@ -48,7 +40,7 @@ function cellOf({ left, operator, right, holds }: Comparison): WhyCell {
   if (unknown !== undefined && operator !== '=' && operator !== '!=') {
     return { holds, text: `${unknown.name}: ${unknown.value}` };
   }
-  const sign = SIGN[holds ? operator : OPPOSITE[operator]];
+  const sign = OPERATOR_SIGNS[holds ? operator : OPPOSITE[operator]];
   return { holds, text: `${grouped(left.value)} ${sign} ${grouped(right.value)}` };
 }
 
