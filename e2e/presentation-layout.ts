@@ -67,7 +67,7 @@ async function walk(
     }
     const { innerWidth: width, innerHeight: height } = window;
     const unit = small ? 1 : Math.min(width / 1280, height / 720);
-    const leastDrawn = small ? 11 : least * unit;
+    const leastDrawn = small ? 11 : 18 * unit;
     const showsSlide = (): boolean => document.querySelector('[data-testid="slide"]') !== null;
     /** The box that a text has to stay in: in a small window that of stage or words, what scrolls included. */
     const boundsOf = ({
@@ -104,7 +104,11 @@ async function walk(
       for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
         const parent = node.parentElement;
         const text = (node.textContent ?? '').trim().slice(0, 40);
-        if (parent === null || text === '') continue;
+        const isVisible = parent?.checkVisibility({
+          opacityProperty: true,
+          visibilityProperty: true,
+        });
+        if (parent === null || text === '' || !isVisible) continue;
         const range = document.createRange();
         range.selectNodeContents(node);
         // The stage is drawn in its own units, which its viewBox scales.
@@ -161,7 +165,9 @@ async function walk(
           .map((id) => `broker ${id} is not there`),
         ...(small ? brokers : []).filter(isCutOff).map((id) => `broker ${id} is cut off`),
         ...texts.filter(isOutside).map(({ text }) => `clipped: ${text}`),
+        // The least size is for words. The number in a broker's circle or an epoch's hexagon has the size of its badge.
         ...texts
+          .filter(({ drawn, panel, text }) => !(drawn && panel === null && /^\d+$/.test(text)))
           .filter(
             ({ drawn, panel, px }) =>
               px < (drawn && panel === null ? leastDrawn : least * unit) - 0.1,

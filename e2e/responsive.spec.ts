@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { ARTBOARDS } from '#app/drawing/stage/artboards/artboards';
 import { COURSE } from '#content/course/order';
 import { present } from './presentation';
 import { expect, test } from './simulator-page';
@@ -22,6 +23,16 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
     await simulator.inspect(simulator.stage.getByTestId('controller'));
     await expect(simulator.why.getByTestId('internals')).toContainText('record 3');
     await page.getByRole('button', { name: 'Close the inspector' }).click();
+  });
+
+  await test.step('the smallest words have 11 px on a short phone', async () => {
+    await page.setViewportSize({ width: 390, height: 700 });
+    const scaleOf = (text: Element) => (text as SVGTextElement).getScreenCTM()?.a ?? 0;
+    const label = simulator.stage.locator('text', { hasText: 'Fetched by' });
+    await expect
+      .poll(async () => (await label.evaluate(scaleOf)) * ARTBOARDS.square.small)
+      .toBeGreaterThanOrEqual(11);
+    await page.setViewportSize({ width: 390, height: 844 });
   });
 
   await test.step('the timeline and the way to the sandbox are in view', async () => {

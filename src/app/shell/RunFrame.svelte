@@ -158,7 +158,8 @@
     main {
       --side-padding: var(--space-4);
       --side-gap: var(--space-2);
-      --entry-height: clamp(224px, 36dvh, 268px);
+      /* The stage comes first: with the top bar and the timeline, it needs 492 px for its words to have 11 px. */
+      --entry-height: clamp(208px, 100dvh - 492px, 268px);
       grid-template: 'picture' minmax(260px, 1fr) 'timeline' auto 'side' var(--entry-height) / 100%;
       overflow-y: auto;
     }

@@ -15,7 +15,16 @@ import {
   pending,
 } from '../marks/brokers';
 import type { ControlPlace, Mark } from '../marks/mark';
-import { centred, fontOf, inkOf, rect, text, widthOf, type Shape } from '../marks/shapes';
+import {
+  centred,
+  fontOf,
+  inkOf,
+  rect,
+  text,
+  widthOf,
+  type Shape,
+  type Text,
+} from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { CONTROL, ORDER, targetOf, type ControlNeeds } from './picture';
 import { BESIDE, type Grid } from './rows';
@@ -65,11 +74,9 @@ export function headMarks(
     weight: status.tone === 'plain' ? 500 : 600,
     room,
   } as const;
-  const zoneRoom = room - widthOf(name, title) - 6 * k;
-  const hasZone = zone !== null && zoneRoom > 1.5 * small;
   // A low row has one line, which a status takes unless it is the usual one.
   const isUsual = status.tone === 'plain' && state !== 'down';
-  const lines =
+  const lines: [Text, ...Text[]] =
     base >= title + body + 6 * k
       ? [
           text(name, { x, y: y - body * 0.62 }, title, nameLook),
@@ -77,7 +84,10 @@ export function headMarks(
         ]
       : [text(isUsual ? name : status.text, { x, y }, body, isUsual ? nameLook : statusLook)];
   const shapes: Shape[] = [...lines];
-  if (hasZone && lines[0]?.text === name) {
+  const [first] = lines;
+  const firstWidth = widthOf(first.text, first.size);
+  const zoneRoom = room - firstWidth - 6 * k;
+  if (zone !== null && zoneRoom > 1.5 * small) {
     const words = shortenText(zone, {
       room: zoneRoom - 12 * k,
       font: fontOf({ size: small, weight: 700 }),
@@ -86,7 +96,7 @@ export function headMarks(
       width: Math.max(1.4 * small, widthOf(words, small) + 12 * k),
       height: 1.4 * small,
     };
-    const centre = { x: x + widthOf(name, lines[0].size) + 8 * k + size.width / 2, y: lines[0].y };
+    const centre = { x: x + firstWidth + 8 * k + size.width / 2, y: first.y };
     shapes.push(
       rect(boxAt(centre, size), 6 * k, { fill: 'accent-bg' }),
       centred(words, centre, small, 'accent'),

@@ -68,12 +68,12 @@ function isShown(flight: Flight, frame: FrameData): boolean {
     return !(requester && isDown(requester) && (state === 'waiting' || isResponse(message)));
   }
   const highlight = highlightOfMessage(message);
-  const isAside =
+  const isBackground =
     highlight === 'heartbeats' ||
     (highlight === 'metadata' && !isAbout(frame, 'metadata', 'controller'));
   const isFree = staging.use === 'free play';
   if (isFree && highlight === 'metadata' && isStranded(flight, view)) return false;
-  if (isAside && (isStranded(flight, view) || (state === 'held' && !isFree))) return false;
+  if (isBackground && (isStranded(flight, view) || (state === 'held' && !isFree))) return false;
   const isOfController = message.from === 'controller' || message.to === 'controller';
   // The outcome of a Try it leaves out the controller's messages, unless it is about them.
   return !(
@@ -188,10 +188,10 @@ function requestOf(flight: Flight, frame: FrameData, isStep: boolean): Request {
     view.clients?.producers.some(({ name }) => name === message.client);
   const isOfClient = requester === 'client' && receiver !== 'controller';
   const highlight = highlightOfMessage(message);
-  const isAside =
+  const isBackground =
     (highlight === 'heartbeats' || highlight === 'metadata') && !isAbout(frame, highlight);
   const hasCard =
-    [requester, receiver].includes('controller') && !isAside && isIntroduced(frame, highlight);
+    [requester, receiver].includes('controller') && !isBackground && isIntroduced(frame, highlight);
   const logEnd = brokerOf(view, Number(receiver))?.log.endOffset ?? null;
   const { summary } = message;
   const stored =

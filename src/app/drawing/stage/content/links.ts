@@ -12,7 +12,7 @@ import type { FrameData } from '#worker/protocol/index';
 import { isAbout, isIntroduced } from './attention';
 import type { Fetch, Link, Request, Surroundings } from './content';
 import { describeFault, faultsOf, isBetween, type Fault } from './faults';
-import { isUnusable, seconds } from './replicas';
+import { canFetch, seconds } from './replicas';
 
 type Ends = readonly [broker: BrokerId, peer: EndPoint];
 
@@ -31,10 +31,7 @@ export function linksOf(
     );
     const source =
       own?.receiver ?? (view.capabilities.network ? believes?.leader : view.partition.leader);
-    const follows =
-      view.partition.replicas.includes(brokerId) &&
-      broker.state === 'running' &&
-      !isUnusable(broker);
+    const follows = view.partition.replicas.includes(brokerId) && canFetch(broker);
     return typeof source === 'number' && source !== brokerId && (follows || own)
       ? [[brokerId, source]]
       : [];

@@ -41,6 +41,10 @@ export function isUnusable(broker: Broker): boolean {
   return isDown(broker) || isReplicaOffline(broker);
 }
 
+export function canFetch(broker: Broker): boolean {
+  return broker.state === 'running' && !isUnusable(broker);
+}
+
 /** The leader epoch that a broker knows; null if it knows none. */
 export function epochKnownBy(view: FrameView, broker: Broker): LeaderEpoch | null {
   if (!view.capabilities.controller) return view.partition.leaderEpoch;

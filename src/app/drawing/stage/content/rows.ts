@@ -9,6 +9,7 @@ import { describeBroker } from './describe';
 import { nextOffsetOf, recordsOf } from './logs';
 import {
   epochKnownBy,
+  canFetch,
   followersOf,
   isUnusable,
   roleOf,
@@ -70,9 +71,7 @@ function watermarkOf({ brokerId, highWatermark, log }: Broker, role: string): Wa
 function barsOf({ view }: FrameData, leader: Broker): readonly Bar[] {
   const slowest = slowestFollowers(view, leader);
   const follows = (broker: Broker): boolean =>
-    broker.state === 'running' &&
-    !isUnusable(broker) &&
-    (broker.believes?.leader ?? leader.brokerId) === leader.brokerId;
+    canFetch(broker) && (broker.believes?.leader ?? leader.brokerId) === leader.brokerId;
   const shown = followersOf(view, leader).filter(
     ({ brokerId, counts }) =>
       counts || view.brokers.some((each) => each.brokerId === brokerId && follows(each)),
