@@ -1,3 +1,4 @@
+import { mapValues } from 'es-toolkit';
 import { isLive, isWait } from '#core/command';
 import { jmxNamesOf } from '#core/metric-name';
 import { InputError } from '#core/model';
@@ -7,14 +8,15 @@ import { lessonSchema } from '#lessons/lesson-schema';
 import type { Scenario } from '#lessons/scenario';
 import { checkTryIt } from '#lessons/try-it/check-try-it';
 import { upgradeLesson } from '#migrations/lesson';
-import { newestFormat } from '#migrations/versions';
+import { NEWEST, newestFormat } from '#migrations/versions';
 import { modelOf } from '#models/index';
 import { checkCommandTypes } from './command-types';
-import type { Fields } from '#core/fields';
+import { isObject, type Fields } from '#core/fields';
 import t from '#texts/lesson-file';
-import { fieldOf, normalize } from './normalize';
+import { fieldOf, normalize, withoutField } from './normalize';
 import { withNumericAnswers } from './quoted-answers';
 import { readConfig } from './run-config';
+import { readPictureData } from './slide-picture';
 import { titleOf } from './title';
 
 /**
@@ -33,7 +35,7 @@ export function readLesson(fields: Fields, fileName: string | null, version: num
   }
   const typed = normalize(lessonSchema, upgradeLesson(fields), '') as Fields;
   const { title } = typed;
-  const lesson = validate(
+  const { lessons, ...lesson } = validate(
     lessonSchema,
     {
       config: {},
@@ -51,6 +53,8 @@ export function readLesson(fields: Fields, fileName: string | null, version: num
   const configOf = (config: unknown) => readConfig(modelOf(lesson.modelId), config, { version });
   const read = {
     ...lesson,
+    ...(lesson.pictures && { pictures: readPictures(lesson.pictures) }),
+    ...(lessons && { lessons: lessons.map(carriedLesson) }),
     opensAt,
     config: configOf(lesson.config),
     ...(lesson.tryIt?.config !== undefined && {
@@ -65,12 +69,45 @@ export function readLesson(fields: Fields, fileName: string | null, version: num
   return read;
 }
 
+/** Reads an item of the `lessons` of a lesson or a playlist. Throws InputError. */
+export function carriedLesson(value: unknown, index: number): Scenario {
+  const path = `lessons[${index}]`;
+  if (!isObject(value)) throw new InputError(path, t().notALesson);
+  try {
+    if (fieldOf(value, 'lessons') !== undefined) throw new InputError('lessons', t().nestedLessons);
+    const version = Number(
+      /\/(\d+)\s*$/.exec(String(fieldOf(value, 'format')))?.[1] ?? NEWEST.lesson,
+    );
+    const lesson = readLesson(
+      withoutField(withoutField(value, 'format'), '$schema'),
+      null,
+      version,
+    );
+    return { ...lesson, id: lesson.id.trim().toLowerCase() };
+  } catch (error) {
+    throw error instanceof InputError
+      ? new InputError(`${path}.${error.field}`, error.reason)
+      : error;
+  }
+}
+
+/** Every picture of a lesson is read here, so that none keeps its metadata. */
+function readPictures(pictures: Readonly<Record<string, string>>) {
+  return mapValues(pictures, (data, name) => {
+    try {
+      return readPictureData(data);
+    } catch (error) {
+      throw error instanceof InputError ? new InputError(`pictures.${name}`, error.reason) : error;
+    }
+  });
+}
+
 /** A lesson as the text of a file. Each step is one line, so that two files can be compared by line. */
 export function writeLesson(lesson: Scenario): string {
   const format = newestFormat('lesson');
   const fields = Object.entries({ format, ...lesson }).map(([name, value]) => {
     const isLong =
-      ['steps', 'unplaced', 'afterEnd', 'checks'].includes(name) && Array.isArray(value);
+      ['steps', 'unplaced', 'afterEnd', 'checks', 'lessons'].includes(name) && Array.isArray(value);
     const lines = isLong ? value.map((item) => `\n    ${JSON.stringify(item)}`) : [];
     return `  "${name}": ${lines.length > 0 ? `[${lines.join(',')}\n  ]` : JSON.stringify(value)}`;
   });

@@ -1,15 +1,19 @@
 /** The limits of a lesson that a user writes or opens from a file. Lengths count characters. */
 
-/** Characters of a lesson file. */
-export const LESSON_BYTES_MAX = 1024 * 1024;
+/** Characters of a lesson file, with its pictures and the lessons that it carries. */
+export const LESSON_BYTES_MAX = 8 * 1024 * 1024;
 /** Lines of a lesson in Markdown. */
 export const LESSON_LINES_MAX = 20_000;
 /** Commands of a lesson, and items of a list of record values. */
 export const LESSON_COMMANDS_MAX = 2_000;
 /** Characters of a caption, a question, a summary or any other prose. */
 export const LESSON_TEXT_MAX = 1_000;
-/** Characters of a step's label or name. */
+/** Characters of a step's label. */
 export const STEP_NAME_MAX = 60;
+/** Characters of a paragraph or a block of code on a slide. */
+export const BLOCK_TEXT_MAX = 10_000;
+/** Levels of a list below its first. */
+export const LIST_DEPTH_MAX = 8;
 /** Choices of a question. */
 export const CHOICES_MAX = 6;
 /** Steps that the editor proposes for a run. */

@@ -19,6 +19,9 @@ export const CHAPTERS = [
   'My lessons',
 ] as const;
 
+/** The looks of a slide. A handout without answers leaves a `summary` out. */
+export const SLIDE_KINDS = ['plain', 'title', 'section', 'summary', 'decision'] as const;
+
 /** What can be counted over all partitions, as the controller has registered them. */
 export const PARTITION_COUNTS = [
   /** Partitions whose ISR lacks a replica that is not being added, with or without a leader. */

@@ -3,16 +3,17 @@
 import * as v from 'valibot';
 import { INTERNALS } from '#core/internals';
 import type { ClusterConfig } from '#core/model';
-import { list, text } from '#input/schemas';
+import { list, text, whole } from '#input/schemas';
 import type { Schema } from '#input/validate';
 import { anyCommand } from '#models/command-schema';
 import { MODELS } from '#models/index';
-import { LESSON_COMMANDS_MAX, STEP_NAME_MAX } from './lesson-limits';
+import { LESSON_COMMANDS_MAX, PLAYLIST_LESSONS_MAX } from './lesson-limits';
 import { CHAPTERS, WITHHOLDABLE } from './lesson-names';
 import { label, many, name, optional, probeValue, prose, subject } from './schema/common';
 import { conclusion } from './schema/conclusion';
 import { expectation, partitionExpectation } from './schema/expectation';
 import { question } from './schema/question';
+import { block, talkEntries } from './schema/talk';
 import { tryIt } from './schema/try-it';
 import { SITUATIONS } from './situations';
 
@@ -20,11 +21,12 @@ const step = v.strictObject({
   /** Identifies the step in URLs and files, so it never changes. It is unique, and is not only digits. */
   label,
   /** What people read in the story, and while the step plays. The built-in ones have at most 28 characters. */
-  name: optional(text(STEP_NAME_MAX)),
+  name: optional(prose),
   /** The caption. The built-in ones have a headline of at most 16 words, then at most 30 words of explanation. */
   text: prose,
   /** What its picture is about. Absent: that follows from its events. */
   subject: optional(subject),
+  ...talkEntries,
 });
 
 const source = v.variant('of', [
@@ -58,6 +60,7 @@ const narration = v.strictObject({
 /** The parts that the JSON Schema defines once and refers to. */
 export const LESSON_PARTS = {
   beat: step,
+  block,
   question,
   expectation,
   partitionExpectation,
@@ -78,6 +81,8 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     summary: optional(prose, ''),
     /** What the scenario assumes: the first lessons of the course, the whole course, or knowledge of Kafka's internals. */
     level: optional(v.picklist(['beginner', 'intermediate', 'advanced'])),
+    /** The length of a presentation, from which the presenter's window plans when each step should end. */
+    minutes: optional(whole(1, 600)),
     /** Symptoms and terms that people would search for and that its texts do not contain, such as "data loss". */
     keywords: optional(many(name)),
     /** The model that runs it. A file may leave it out, as in a run file. */
@@ -113,6 +118,10 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
      * violated.
      */
     breaks: optional(many(v.strictObject({ invariant: name, at: label })), []),
+    /** The pictures of its blocks by name. Each is a PNG, JPEG, GIF, WebP or SVG file as a data URL. */
+    pictures: optional(v.record(prose, v.string())),
+    /** The lessons that its steps include and that are not built in. Each is written like a lesson file, and carries no others. */
+    lessons: optional(list(v.unknown(), PLAYLIST_LESSONS_MAX)),
   };
 }
 

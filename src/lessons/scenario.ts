@@ -8,7 +8,8 @@ export { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './lesson-names';
  * A lesson: a configuration, commands, and captions at its steps ({@link LessonStep}). What it expects is checked when it runs; the
  * right answers of its questions are computed by the model and never written down.
  */
-export type Scenario = Output<typeof lessonSchema> & {
+export type Scenario = Omit<Output<typeof lessonSchema>, 'lessons'> & {
+  readonly lessons?: readonly Scenario[];
   /** Which earlier version of a built-in scenario this is. Absent: today's. */
   readonly contentVersion?: number;
   /** How an earlier version graded its challenge. */
@@ -27,6 +28,10 @@ export type Source = NonNullable<Scenario['sources']>[number];
  * A step of a lesson: a named moment with a caption. URLs, files and embed messages call it a **beat**.
  */
 export type LessonStep = Scenario['start'];
+
+export type Block = Output<typeof LESSON_PARTS.block>;
+/** A line of a block, in parts that each have one style. */
+export type Spans = Extract<Block, { of: 'paragraph' }>['spans'];
 
 export type Question = Output<typeof LESSON_PARTS.question>;
 export type Probe = Question['about'];
