@@ -1,3 +1,5 @@
+import type { ShownBlock, Slide } from './slide';
+
 /** A step of a scenario in a talk. With an empty note, the speaker gets the step's caption. */
 export interface PlaylistStep {
   /** The model, as in a URL. */
@@ -58,6 +60,12 @@ export interface PlaylistPosition {
   readonly isChosen?: boolean;
 }
 
+/** Where a presentation of a talk begins. `talkId` names the talk as its URL does, and `item` counts from 0. */
+export interface TalkStart {
+  readonly talkId: string;
+  readonly item: number;
+}
+
 export function isSlide(item: PlaylistItem): item is PlaylistSlide {
   return 'slide' in item;
 }
@@ -86,6 +94,20 @@ export function codeLines({ code = '' }: Pick<PlaylistSlide, 'code'>): readonly 
 
 export function hasMoreThanText({ picture, code, link }: PlaylistSlide): boolean {
   return [picture, code, link].some(Boolean);
+}
+
+/** A talk's slide in blocks. */
+export function slideOf(item: Omit<PlaylistSlide, 'note'>): Slide {
+  const { slide: kind, heading, picture, code, link } = item;
+  const lines = slideLines(item).map((text) => ({ spans: [{ text }] }));
+  const isList = lines.length > (kind === 'decision' ? 0 : kind === 'summary' ? 1 : Infinity);
+  const blocks: ShownBlock[] = isList
+    ? [{ of: 'list', items: lines }]
+    : lines.map((line) => ({ of: 'paragraph', ...line }));
+  if (code?.trim()) blocks.push({ of: 'code', text: code });
+  if (picture) blocks.push({ of: 'picture', ...picture });
+  if (link?.trim()) blocks.push({ of: 'link', href: link.trim() });
+  return { kind, heading, blocks };
 }
 
 /** A decision slide, by its index, and those of its choices for which a step follows it. */

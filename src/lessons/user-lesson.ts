@@ -14,6 +14,17 @@ export function isUserLessonId(id: string): boolean {
   return isOwnLessonId(id) || id.startsWith(GUEST_PREFIX);
 }
 
+/** The id of the lesson at an index of another's `lessons`. It is stored only as a part of that one. */
+export function carriedLessonId(carrierId: string, index: number): string {
+  return `${GUEST_PREFIX}part-${index}-of-${carrierId}`;
+}
+
+/** Null unless the id is a {@link carriedLessonId}. */
+export function carrierOf(id: string): { readonly id: string; readonly index: number } | null {
+  const [, index, carrierId] = /^guest-part-(\d+)-of-(.+)$/.exec(id) ?? [];
+  return carrierId === undefined ? null : { id: carrierId, index: Number(index) };
+}
+
 /** Takes a scenario out of the numbering of the built-in ones. */
 export function asUserLesson(lesson: Scenario, id: string): Scenario {
   return { ...lesson, id, number: '', chapter: 'My lessons' };

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { QuestionInfo } from '#worker/protocol/index';
   import { sizeOfChoices, sizeOfText } from './layout/text-size';
-  import { letterOf } from './stops';
+  import { letterOf } from '#cues/stops';
   import BreakableName from '#app/ui/BreakableName.svelte';
 
   /** A question for the audience. It replaces the caption and is dark in both themes. The next step reveals the answer. */

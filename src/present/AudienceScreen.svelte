@@ -15,7 +15,7 @@
   import { canLinkWindows } from './window-link.svelte';
   import shell from '#texts/shell';
   import { SmallScreen } from './small-screen.svelte';
-  import { answerLine, letterOf } from './stops';
+  import { answerLine, letterOf } from '#cues/stops';
   import { Presentation } from './presentation.svelte';
   import AudienceControls from './AudienceControls.svelte';
   import AudienceQuestion from './AudienceQuestion.svelte';
@@ -24,6 +24,7 @@
   import PresentationKeys from './PresentationKeys.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
   import TalkTimeline from './TalkTimeline.svelte';
+  import { slideOf } from '#lessons/playlist';
   import TextSlide from './TextSlide.svelte';
   import WhatIfDialog from './WhatIfDialog.svelte';
   import type { WindowProps } from './window-props';
@@ -177,7 +178,7 @@
         onpoint={presentation.point}
       />
     {:else}
-      <TextSlide {slide} tag="h1" onchoose={presentation.choose} />
+      <TextSlide slide={slideOf(slide)} tag="h1" onchoose={presentation.choose} />
     {/if}
     <AudienceControls {awake} isColumn={!small.current} onact={performKeyAction} />
   </div>

@@ -6,6 +6,7 @@
   import Miniature from './Miniature.svelte';
   import PresenterPane from './PresenterPane.svelte';
   import type { Preview } from './preview';
+  import { slideOf } from '#lessons/playlist';
   import TextSlide from './TextSlide.svelte';
 
   /** The picture and the caption of the next step, or a sentence on why there is none. */
@@ -23,7 +24,7 @@
     <Miniature isSlide={'slide' in preview}>
       <div inert data-testid="next-picture">
         {#if 'slide' in preview}
-          <TextSlide slide={preview.slide} tag="h2" />
+          <TextSlide slide={slideOf(preview.slide)} tag="h2" />
         {:else}
           <Stage
             moment={preview.moment}

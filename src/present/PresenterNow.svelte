@@ -6,6 +6,7 @@
   import PresentationScreen from './PresentationScreen.svelte';
   import LegendButton from '#app/ui/LegendButton.svelte';
   import TalkTimeline from './TalkTimeline.svelte';
+  import { slideOf } from '#lessons/playlist';
   import TextSlide from './TextSlide.svelte';
 
   /** What the audience currently sees. */
@@ -30,7 +31,7 @@
     {#if presentation.slide === null}
       <PresentationScreen {presentation} {pointing} onpoint={presentation.point} />
     {:else}
-      <TextSlide slide={presentation.slide} tag="h2" onchoose={presentation.choose} />
+      <TextSlide slide={slideOf(presentation.slide)} tag="h2" onchoose={presentation.choose} />
     {/if}
   </Miniature>
   {#if presentation.slide === null}

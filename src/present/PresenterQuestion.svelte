@@ -2,7 +2,7 @@
   import { misconceptionOf } from '#content/misconceptions';
   import t from '#texts/present';
   import type { QuestionInfo } from '#worker/protocol/index';
-  import { letterOf } from './stops';
+  import { letterOf } from '#cues/stops';
   import PresenterPane from './PresenterPane.svelte';
 
   /** A question, its answer and the feedback on each wrong guess, shown to the presenter before the audience sees it. */

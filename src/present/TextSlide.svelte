@@ -1,39 +1,36 @@
 <script lang="ts">
   import { slideUrl } from '#files/slide-link';
-  import { codeLines, slideLines, type PlaylistSlide } from '#lessons/playlist';
-  import { textWidth } from '#app/ui/layout/text';
+  import { choicesOf, linesOf, type Slide } from '#lessons/slide';
+  import Blocks from '#app/ui/Blocks.svelte';
   import { pageUrl } from '#app/ui/page-link';
   import { shrinkToFit } from './shrink-to-fit';
   import SlideLink from './SlideLink.svelte';
+  import SlidePicture from './SlidePicture.svelte';
 
   /**
    * A slide. It fills its parent, which needs a height, and shrinks its content to fit.
    * `--u` is one pixel of a 1280x720 screen, and `--least` is an optional smallest font size.
    */
   interface Props {
-    readonly slide: PlaylistSlide;
+    readonly slide: Slide;
     readonly tag: 'h1' | 'h2';
     /** Makes buttons of a decision's choices. */
-    readonly onchoose?: (choice: number) => void;
+    readonly onchoose?: ((choice: number) => void) | undefined;
   }
   const { slide, tag, onchoose }: Props = $props();
-  const { picture } = $derived(slide);
-  const lines = $derived(slideLines(slide));
-  const code = $derived(codeLines(slide));
-  const codeEms = $derived(
-    Math.max(0, ...code.map((line) => textWidth(line, { size: 1, mono: true }))),
-  );
-  const url = $derived(slideUrl(slide.link, pageUrl()));
-  const hasFigure = $derived(picture !== undefined || code.length > 0);
+  const { kind, heading, blocks } = $derived(slide);
+  const choices = $derived(choicesOf(slide));
+  const pictures = $derived(blocks.filter((block) => block.of === 'picture'));
+  const link = $derived(blocks.find((block) => block.of === 'link'));
+  const url = $derived(slideUrl(link?.href, pageUrl()));
+  const words = $derived.by(() => {
+    const list = choices.length > 0 ? blocks.find(({ of }) => of === 'list') : undefined;
+    return blocks.filter((block) => block.of !== 'picture' && block !== link && block !== list);
+  });
+  const hasWords = $derived(words.length + choices.length > 0);
+  const hasCode = $derived(blocks.some(({ of }) => of === 'code'));
   /** A single line goes above a picture, and more text goes beside it. */
-  const isStacked = $derived(lines.length <= 1 && code.length === 0 && url === null);
-
-  const hasEveryPart = $derived(
-    picture !== undefined && url !== null && lines.length + code.length > 0,
-  );
-
-  let naturalWidth = $state(0);
-  let naturalHeight = $state(0);
+  const isStacked = $derived(linesOf(blocks).length <= 1 && !hasCode && url === null);
 
   function fit(element: HTMLElement): () => void {
     // Another slide may need another font size.
@@ -46,61 +43,44 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section
   tabindex="0"
-  aria-label={slide.heading}
-  class={[slide.slide, hasFigure && 'with-figure']}
+  aria-label={heading}
+  class={[kind, (pictures.length > 0 || hasCode) && 'with-figure']}
   data-testid="slide"
   {@attach fit}
 >
   <div class="content">
-    <svelte:element this={tag} class="heading">{slide.heading}</svelte:element>
+    {#if heading !== ''}<svelte:element this={tag} class="heading">{heading}</svelte:element>{/if}
     <div
       class={[
         'body',
-        picture && 'with-picture',
+        pictures.length > 0 && 'with-picture',
         isStacked && 'stacked',
-        hasEveryPart && 'every-part',
+        pictures.length > 0 && url !== null && hasWords && 'every-part',
       ]}
     >
-      {#if lines.length + code.length > 0}
+      {#if hasWords}
         <div class="words">
-          {#if slide.slide === 'decision'}
-            {#each lines as line, index (index)}
-              {#if onchoose === undefined}
-                <p class="choice"><b>{index + 1}</b> <span>{line}</span></p>
-              {:else}
-                <button
-                  type="button"
-                  class="choice"
-                  onclick={() => {
-                    onchoose(index);
-                  }}
-                >
-                  <b>{index + 1}</b> <span>{line}</span>
-                </button>
-              {/if}
-            {/each}
-          {:else if slide.slide === 'summary' && lines.length > 1}
-            <ul>
-              {#each lines as line, index (index)}<li>{line}</li>{/each}
-            </ul>
-          {:else}
-            {#each lines as line, index (index)}<p>{line}</p>{/each}
-          {/if}
-          {#if code.length > 0}
-            <pre style:--ems={codeEms}>{code.join('\n')}</pre>
-          {/if}
+          {#if words.length > 0}<Blocks blocks={words} />{/if}
+          {#each choices as line, index (index)}
+            {#if onchoose === undefined}
+              <p class="choice"><b>{index + 1}</b> <span>{line}</span></p>
+            {:else}
+              <button
+                type="button"
+                class="choice"
+                onclick={() => {
+                  onchoose(index);
+                }}
+              >
+                <b>{index + 1}</b> <span>{line}</span>
+              </button>
+            {/if}
+          {/each}
         </div>
       {/if}
-      {#if picture !== undefined}
-        <div class="picture">
-          <img
-            src={picture.data}
-            alt={picture.description}
-            decoding="sync"
-            bind:naturalWidth
-            bind:naturalHeight
-            style:--ratio={naturalHeight > 0 ? naturalWidth / naturalHeight : 1}
-          />
+      {#if pictures.length > 0}
+        <div class="pictures">
+          {#each pictures as picture, index (index)}<SlidePicture {...picture} />{/each}
         </div>
       {/if}
       {#if url !== null}
@@ -114,6 +94,7 @@
   section {
     --heading: 56;
     --text: 32;
+    --least-code: calc(0.75 * var(--least, 0px));
     --unit: calc(var(--fit, 1) * var(--u));
     container: slide / size;
     width: 100%;
@@ -134,7 +115,8 @@
     color: var(--on-accent);
     print-color-adjust: exact;
   }
-  .summary {
+  .summary,
+  .plain {
     --heading: 48;
     color: var(--ink);
   }
@@ -181,16 +163,11 @@
     flex: 1;
   }
   .words {
-    container-type: inline-size;
     display: grid;
     flex: 1;
+    min-width: 0;
     gap: calc(8 * var(--unit));
     width: 100%;
-  }
-  ul {
-    display: grid;
-    gap: 0.5em;
-    padding-left: 1.1em;
   }
   .choice {
     display: flex;
@@ -216,43 +193,16 @@
     line-height: 1.7;
     text-align: center;
   }
-  li::marker {
-    color: var(--accent);
+  .title :global(li::marker),
+  .title :global(.blocks a) {
+    color: inherit;
   }
-  /* Long lines first make the font smaller, and then wrap. */
-  pre {
-    padding: 0.6em 0.8em;
-    border: 1px solid var(--socket);
-    border-radius: 0.4em;
-    background: var(--page);
-    color: var(--ink);
-    font-size: clamp(
-      max(0.75 * var(--least, 0px), 20 * var(--unit)),
-      100cqw / (var(--ems) + 2.5),
-      28 * var(--unit)
-    );
-    font-variant-ligatures: none;
-  }
-  pre:not(:first-child) {
-    margin-top: calc(12 * var(--unit));
-  }
-  /* The layout does not depend on the picture, so nothing moves when it has been decoded. */
-  .picture {
-    position: relative;
-    container-type: inline-size;
+  .pictures {
+    display: flex;
     flex: 1;
+    gap: calc(24 * var(--unit));
     align-self: stretch;
     min-height: 25cqh;
-  }
-  img {
-    position: absolute;
-    inset: 0;
-    height: min(100%, 100cqw / var(--ratio));
-    max-width: 100%;
-    margin: auto;
-    object-fit: contain;
-    /* A white backing for dark lines on a transparent background. */
-    background: #fff;
   }
   .link {
     --qr-size: min(26cqw, 48cqh);
@@ -289,7 +239,7 @@
     .with-picture {
       flex: none;
     }
-    .picture {
+    .pictures {
       flex: none;
       height: calc(var(--fit, 1) * 36cqh);
       min-height: 0;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Catalogue } from '#worker/protocol/index';
 import { plannedTimes, agendaOfPlaylist, agendaOfStops, positionText } from './agenda';
-import { stopsOf } from './stops';
+import { stopsOf } from '#cues/stops';
 
 const catalogue: Catalogue = {
   models: [],

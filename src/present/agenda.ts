@@ -6,7 +6,7 @@ import { scenarioOf } from '#app/run/scenario-of';
 import { shortenText } from '#app/ui/layout/text';
 import lessonEnding from '#texts/lesson-ending';
 import { TRY_LABEL } from '#input/try-position';
-import { positionOf, type Stop } from './stops';
+import { positionOf, type Stop } from '#cues/stops';
 
 /** One step of a presentation, as the presenter's list and the schedule need it. */
 export interface AgendaStep {

@@ -4,7 +4,7 @@ import { readTryPosition, TRY_LABEL } from '#input/try-position';
 import type { RunInfo } from '#worker/protocol/index';
 import { tryItOf } from '#worker/protocol/run-kind';
 import type { Session } from '#app/run/session.svelte.ts';
-import { tryStopsOf, type TryStop } from './try-stops';
+import { tryStopsOf, type TryStop } from '#cues/try-stops';
 
 /** A step of a scenario, or a position of its Try it. */
 export interface StepReference {

@@ -2,7 +2,7 @@ import type { RunContext } from '#app/run/context';
 import { JUST_STARTED, STILL_MS } from '#app/run/pacing';
 import { SLIDER_MAX, stepSlider } from '#app/run/step-slider';
 import { legsOf, longestMovementMs, type Span } from './legs';
-import { stopsOf } from './stops';
+import { stopsOf } from '#cues/stops';
 import type { MovementState } from './window-messages';
 
 /** How long the caption of an omitted step stays before a question takes its place. */

@@ -32,9 +32,9 @@ import {
   stretchOf,
   type Stretch,
 } from './talk-order';
-import { tryStopFrom, type TryStop } from './try-stops';
+import { tryStopFrom, type TryStop } from '#cues/try-stops';
 import type { PresentationState } from './window-messages';
-import { stopFrom, stopsOf, type Stop, type PresentationPosition } from './stops';
+import { stopFrom, stopsOf, type Stop, type PresentationPosition } from '#cues/stops';
 import t from '#texts/present';
 import type { RunContext } from '#app/run/context';
 import type { Toast } from '#app/ui/toast.svelte.ts';

@@ -7,7 +7,7 @@ import { Moments } from '#app/run/moments';
 import type { Session } from '#app/run/session.svelte.ts';
 import t from '#texts/present';
 import type { Presentation } from './presentation.svelte';
-import { stopsOf } from './stops';
+import { stopsOf } from '#cues/stops';
 
 /** What the presenter sees of the next step. */
 export type Preview = { readonly name: string } & (

@@ -13,7 +13,7 @@ import {
 } from '#lessons/playlist';
 import type { Catalogue, RunInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
-import { stopsOf, stopsTo, type Stop } from './stops';
+import { stopsOf, stopsTo, type Stop } from '#cues/stops';
 
 export function itemOf(position: PlaylistPosition | null): PlaylistItem | null {
   return position?.playlist.items[position.item] ?? null;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlaylistSlide } from '#lessons/playlist';
+  import { slideOf, type PlaylistSlide } from '#lessons/playlist';
   import TextSlide from '#present/TextSlide.svelte';
 
   import { paddingOf, stageArea } from './layout/stage-area';
@@ -16,7 +16,7 @@
   style:width="{width}px"
   style:height="{height}px"
 >
-  <TextSlide {slide} tag="h1" />
+  <TextSlide slide={slideOf(slide)} tag="h1" />
 </div>
 
 <style>

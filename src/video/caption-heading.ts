@@ -1,6 +1,6 @@
 import type { QuestionInfo } from '#worker/protocol/index';
 import type { Caption } from './layout/script';
-import { answerLine } from '#present/stops';
+import { answerLine } from '#cues/stops';
 
 /** The heading above a video caption: the answer to a question, or nothing. */
 export function captionHeadingOf(

@@ -20,7 +20,11 @@ export function comparisonFileName(source: ComparisonSource): string {
       ? [source.kind, source.id]
       : [
           source.run,
-          ...('other' in source ? [source.other] : Object.entries(source.changes).flat()),
+          ...('other' in source
+            ? [source.other]
+            : 'step' in source
+              ? [source.step]
+              : Object.entries(source.changes).flat()),
         ];
   // A share code is too long for a file name, so its digest stands for it.
   return parts

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import DropAndPaste from '../features/open-files/DropAndPaste.svelte';
   import { openFiles } from '../features/open-files/open';
-  import type { PlaylistPosition } from '#lessons/playlist';
+  import type { TalkStart } from '#lessons/playlist';
   import { markHistoryEntry, wasPresenting } from '#present/mode.svelte.ts';
   import { isOwnLessonId } from '#lessons/user-lesson';
   import { pageTools } from '../run/page-tool';
@@ -38,13 +38,14 @@
   import { savedWork } from '../ui/saved-work/store.svelte';
   import { Updates } from './updates.svelte';
   import { thisFile } from '#input/this-file';
+  import { translated } from '#i18n/texts';
   import { tabTitle } from '#i18n/user-text';
   import { isOwn } from '#worker/protocol/run-kind';
 
   interface Props {
     readonly simulator?: Simulator;
     /** Called once the first URL is open. It can name a talk, which is then presented. */
-    readonly onstarted?: (run: RunContext) => Promise<PlaylistPosition | null>;
+    readonly onstarted?: (run: RunContext) => TalkStart | null;
   }
   const props: Props = $props();
   const { simulator = startSimulator(), onstarted } = untrack(() => props);
@@ -73,8 +74,8 @@
     void presentation.resume(started);
   let isStarting = $state(onstarted !== undefined);
   void started.then(async () => {
-    const talk = await onstarted?.(app.run);
-    if (talk) presentPlaylist(talk);
+    const talk = onstarted?.(app.run);
+    if (talk) await presentTalk(talk);
     isStarting = false;
   });
   const isViewLoading = $derived(
@@ -165,10 +166,19 @@
     markHistoryEntry(presentation.active && router.content === null);
   });
 
-  function presentPlaylist(from: PlaylistPosition): void {
-    player.stop();
-    router.leaveContent();
-    presentation.start(from);
+  async function presentTalk({ talkId, item }: TalkStart): Promise<void> {
+    await session.attempt(async () => {
+      const { talkDocument } = await translated(import('#present/playlists/find-playlist'));
+      const found = await talkDocument(session, talkId);
+      if (typeof found === 'string') {
+        toast.show(found);
+        return;
+      }
+      player.stop();
+      router.leaveContent();
+      presentation.start();
+      void item;
+    });
   }
 
   /** A dialog or a presentation would hide the opened file, or its error. */
@@ -234,7 +244,13 @@
     <Banners {updates} showsRun={false} />
     <ChunkOutlet chunk={chunkOfPage(route.page)}>
       {#snippet children({ default: Page })}
-        <Page {router} {route} {progress} {exercise} onpresent={presentPlaylist} />
+        <Page
+          {router}
+          {route}
+          {progress}
+          {exercise}
+          onpresent={(from: TalkStart) => void presentTalk(from)}
+        />
       {/snippet}
     </ChunkOutlet>
   {:else if presentation.active}

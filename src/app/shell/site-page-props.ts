@@ -1,6 +1,6 @@
 import type { ActiveExercise } from '../run/active-exercise.svelte';
 import type { LessonProgress } from '../features/learn/progress.svelte';
-import type { PlaylistPosition } from '#lessons/playlist';
+import type { TalkStart } from '#lessons/playlist';
 import type { ContentRoute } from '../ui/routes/content-route';
 import type { Router } from './router.svelte';
 
@@ -10,5 +10,5 @@ export interface SitePageProps {
   readonly route: ContentRoute;
   readonly progress: LessonProgress;
   readonly exercise: ActiveExercise;
-  readonly onpresent: (from: PlaylistPosition) => void;
+  readonly onpresent: (from: TalkStart) => void;
 }

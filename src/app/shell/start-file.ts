@@ -2,10 +2,10 @@ import { mount } from 'svelte';
 import { InputError } from '#core/model';
 import { readSubject } from '#files/single-file';
 import { thisFile } from '#input/this-file';
-import type { PlaylistPosition } from '#lessons/playlist';
+import type { TalkStart } from '#lessons/playlist';
 import shell from '#texts/shell';
 import t from '#texts/single-file';
-import { addSubject, startOfTalk, type Opening } from '../features/single-file/open-subject';
+import { addSubject, type Opening } from '../features/single-file/open-subject';
 import { unpacked } from '../features/single-file/parts';
 import { divertSiteLinks } from '../features/single-file/site-links';
 import type { RunContext } from '../run/context';
@@ -32,14 +32,13 @@ export async function start(target: HTMLElement): Promise<void> {
   if (location.hash !== '' || history.state !== null) opening = null;
   if (opening !== null) history.replaceState(null, '', opening.hash);
 
-  async function onstarted({ session, notify }: RunContext): Promise<PlaylistPosition | null> {
+  function onstarted({ notify }: RunContext): TalkStart | null {
     divertSiteLinks(thisFile?.siteUrl ?? null, notify);
     if (problem !== null) notify(problem);
     if (opening?.talkId === undefined) return null;
-    const talk = await startOfTalk(session, opening.talkId);
     // A presentation has no banners.
-    if (talk !== null && savedWork.isFailing) notify(shell().workNotSaved);
-    return talk;
+    if (savedWork.isFailing) notify(shell().workNotSaved);
+    return { talkId: opening.talkId, item: 0 };
   }
   mount(App, { target, props: { simulator, onstarted } });
 }

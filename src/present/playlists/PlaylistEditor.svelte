@@ -6,7 +6,7 @@
     SLIDE_KINDS,
     type Playlist,
     type PlaylistItem,
-    type PlaylistPosition,
+    type TalkStart,
     type PlaylistSlide,
   } from '#lessons/playlist';
   import { lastingItems, playlistCodeOf, playlistFileOf } from './carried-lessons';
@@ -33,7 +33,7 @@
     id,
     playlist,
   }: {
-    onpresent: (from: PlaylistPosition) => void;
+    onpresent: (from: TalkStart) => void;
     catalogue: Catalogue;
     id: string;
     playlist: Playlist;
@@ -160,7 +160,16 @@
 {/if}
 <p class="fine"><span>{lengthText(catalogue, playlist)}</span> · <span>{t()[status]}</span></p>
 <div bind:this={list}>
-  {#key id}<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />{/key}
+  {#key id}
+    <PlaylistItems
+      onpresent={(item: number) => {
+        onpresent({ talkId: id, item });
+      }}
+      {catalogue}
+      {playlist}
+      onchange={change}
+    />
+  {/key}
 </div>
 <p class="inline" role="group" aria-labelledby="add-slide">
   <b id="add-slide">{t().addSlide}</b>

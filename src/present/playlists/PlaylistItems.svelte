@@ -7,7 +7,6 @@
     isSlide,
     type Playlist,
     type PlaylistItem,
-    type PlaylistPosition,
     type PlaylistSlide,
   } from '#lessons/playlist';
   import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from './limits';
@@ -28,7 +27,7 @@
     playlist,
     onchange = null,
   }: {
-    onpresent: (from: PlaylistPosition) => void;
+    onpresent: (item: number) => void;
     catalogue: Catalogue;
     playlist: Playlist;
     onchange?: ((playlist: Playlist) => void) | null;
@@ -150,7 +149,7 @@
           aria-label={t().presentFrom(name)}
           title={t().presentFromHere}
           onclick={() => {
-            onpresent({ playlist, item: at });
+            onpresent(at);
           }}
         >
           ▸

@@ -10,7 +10,7 @@
   import ReadyMadeTalk from './ReadyMadeTalk.svelte';
   import TalkList from './TalkList.svelte';
   import { readyMadeTalks } from '#content/talks/talks';
-  import type { PlaylistPosition } from '#lessons/playlist';
+  import type { TalkStart } from '#lessons/playlist';
   import { getRunContext } from '#app/run/context';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { toolSlides } from './talk-endings';
@@ -20,7 +20,7 @@
     onpresent,
     id,
   }: {
-    onpresent: (from: PlaylistPosition) => void;
+    onpresent: (from: TalkStart) => void;
     /** The id of a talk or a saved playlist, or the code of a link. */ id: string | null;
   } = $props();
   const { session } = getRunContext();

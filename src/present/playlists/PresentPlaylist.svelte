@@ -1,13 +1,13 @@
 <script lang="ts">
   import t from '#texts/playlist';
-  import type { Playlist, PlaylistPosition } from '#lessons/playlist';
+  import type { Playlist, TalkStart } from '#lessons/playlist';
   import type { Catalogue } from '#worker/protocol/index';
   import { getUiContext } from '#app/ui/context';
   import { playlistProblem } from './labels';
 
   /** Presents a playlist from its start, or exports it. `id` names the playlist in URLs. */
   interface Props {
-    readonly onpresent: (from: PlaylistPosition) => void;
+    readonly onpresent: (from: TalkStart) => void;
     readonly catalogue: Catalogue;
     readonly playlist: Playlist;
     readonly id: string;
@@ -22,7 +22,7 @@
   class="primary"
   disabled={problem !== null}
   onclick={() => {
-    onpresent({ playlist, item: 0 });
+    onpresent({ talkId: id, item: 0 });
   }}
 >
   {t().present}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Catalogue } from '#worker/protocol/index';
-  import type { PlaylistPosition } from '#lessons/playlist';
+  import type { TalkStart } from '#lessons/playlist';
   import { lengthText } from './labels';
   import t from '#texts/playlist';
   import PlaylistItems from './PlaylistItems.svelte';
@@ -11,14 +11,14 @@
   interface Props {
     readonly talk: Talk;
     readonly catalogue: Catalogue;
-    readonly onpresent: (from: PlaylistPosition) => void;
+    readonly onpresent: (from: TalkStart) => void;
     readonly oncopied: (id: string) => void;
   }
   const { talk, catalogue, onpresent, oncopied }: Props = $props();
-  const { id, playlist, minutes } = $derived(talk);
+  const { id, playlist } = $derived(talk);
 
-  function present(from: PlaylistPosition): void {
-    onpresent({ ...from, minutes });
+  function present(item: number): void {
+    onpresent({ talkId: id, item });
   }
 </script>
 
@@ -26,7 +26,7 @@
 <h2 {id} tabindex="-1" data-testid="playlist-title">{playlist.title}</h2>
 <p>{lengthText(catalogue, playlist)}</p>
 <p class="inline">
-  <PresentPlaylist {id} onpresent={present} {catalogue} {playlist} />
+  <PresentPlaylist {id} {onpresent} {catalogue} {playlist} />
   <button
     type="button"
     onclick={({ detail: clicks }) => {

@@ -7,7 +7,7 @@
   import { lengthText, problemText } from './labels';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
-  import type { PlaylistPosition } from '#lessons/playlist';
+  import type { TalkStart } from '#lessons/playlist';
 
   /** A playlist that came with a link: it can be presented, and is kept only when one wants it. */
   const {
@@ -16,7 +16,7 @@
     code,
     onkept,
   }: {
-    onpresent: (from: PlaylistPosition) => void;
+    onpresent: (from: TalkStart) => void;
     catalogue: Catalogue;
     code: string;
     onkept: (id: string) => void;
@@ -44,6 +44,12 @@
       <PresentPlaylist id={code} {onpresent} {catalogue} {playlist} />
       <button type="button" onclick={save}>{t().saveInBrowser}</button>
     </p>
-    <PlaylistItems {onpresent} {catalogue} {playlist} />
+    <PlaylistItems
+      onpresent={(item: number) => {
+        onpresent({ talkId: code, item });
+      }}
+      {catalogue}
+      {playlist}
+    />
   {/if}
 {/await}

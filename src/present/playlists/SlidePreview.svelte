@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlaylistSlide } from '#lessons/playlist';
+  import { slideOf, type PlaylistSlide } from '#lessons/playlist';
   import Miniature from '../Miniature.svelte';
   import TextSlide from '../TextSlide.svelte';
 
@@ -8,7 +8,7 @@
 </script>
 
 <div class="preview card flush" {inert} data-testid="slide-preview">
-  <Miniature isSlide><TextSlide {slide} tag="h2" /></Miniature>
+  <Miniature isSlide><TextSlide slide={slideOf(slide)} tag="h2" /></Miniature>
 </div>
 
 <style>

@@ -1,15 +1,13 @@
 <script lang="ts">
   import type { Catalogue } from '#worker/protocol/index';
-  import type { PlaylistPosition } from '#lessons/playlist';
+  import type { TalkStart } from '#lessons/playlist';
   import { lengthText, playlistProblem } from './labels';
   import t from '#texts/playlist';
   import { readyMadeTalks } from '#content/talks/talks';
   import { toolSlides } from './talk-endings';
 
-  const {
-    catalogue,
-    onpresent,
-  }: { catalogue: Catalogue; onpresent: (from: PlaylistPosition) => void } = $props();
+  const { catalogue, onpresent }: { catalogue: Catalogue; onpresent: (from: TalkStart) => void } =
+    $props();
 </script>
 
 <section class="stack" aria-labelledby="talks-heading" data-testid="talks">
@@ -28,7 +26,7 @@
           aria-label={t().presentTalk(minutes)}
           disabled={playlistProblem(catalogue, playlist) !== null}
           onclick={() => {
-            onpresent({ playlist, item: 0, minutes });
+            onpresent({ talkId: id, item: 0 });
           }}
         >
           {t().present}

@@ -1,6 +1,8 @@
 import { readyMadeTalks } from '#content/talks/talks';
+import { writeLesson } from '#files/lesson-format';
 import { isLinkCode } from '#files/link-code';
 import type { Playlist } from '#lessons/playlist';
+import { documentOfPlaylist } from '#migrations/talk-document';
 import type { Session } from '#app/run/session.svelte.ts';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 import { playlistProblem, problemText } from './labels';
@@ -23,4 +25,16 @@ export async function playlistToShow(session: Session, id: string): Promise<Play
     return isLinkCode(id) ? t().linkInvalid(problem) : t().unreadable(id, problem);
   }
   return (session.catalogue && playlistProblem(session.catalogue, playlist)) ?? playlist;
+}
+
+/** The talk that a URL names, as a scenario that the worker can open; or a sentence on why it cannot be shown. Rejects with RejectedRequest. */
+export async function talkDocument(
+  session: Session,
+  id: string,
+): Promise<{ readonly scenarioId: string } | string> {
+  const playlist = await playlistToShow(session, id);
+  if (typeof playlist === 'string') return playlist;
+  const text = writeLesson(documentOfPlaylist(playlist));
+  const added = await session.request({ type: 'addLesson', text, name: null, keep: false });
+  return { scenarioId: added.id };
 }

@@ -11,6 +11,7 @@ import {
 import type { Difference } from '#engine/comparison/difference';
 import type { TrackHandle } from '#engine/track-handle';
 import { isShareCode } from '#input/share-code';
+import { lessonStepsOf } from '#lessons/check';
 import { configOfSide, type Comparison, type Side } from '#lessons/comparison';
 import { comparisons } from '#content/comparisons/index';
 import { modelPairs, type StepLabel } from '#content/comparisons/model-pairs';
@@ -27,6 +28,7 @@ import type { ComparisonInfo, ComparisonSource, SettingChanges } from '../protoc
 import { UnusableRun } from '../storage/store-problem';
 import type { RunContext } from '../runs/run-context';
 import { namesMessage } from '../vary/faults';
+import { changesFor } from '../vary/named-settings';
 import { replayWith } from '../vary/replay-varied';
 import { cannotCompare } from '../vary/settings';
 import { isolate } from '#i18n/user-text';
@@ -62,7 +64,9 @@ export function comparedRuns(context: Context, source: ComparisonSource): Promis
     case 'runs':
       return twoRuns(context, [source.run, source.other]);
     case 'changes':
-      return twoConfigurations(context, source.run, source.changes);
+      return changedRun(context, source.run, source.changes);
+    case 'replay':
+      return replayedStep(context, source.run, source.step);
   }
 }
 
@@ -135,12 +139,26 @@ async function twoRuns(context: Context, ids: Pair<string>): Promise<ComparedRun
   };
 }
 
+async function changedRun(context: Context, id: string, changes: SettingChanges) {
+  return await twoConfigurations(await comparedRun(context, id), changes);
+}
+
+/** A lesson up to a step, beside the same commands with the settings of that step's replay. */
+async function replayedStep(context: Context, id: string, label: string): Promise<ComparedRuns> {
+  const lesson = await context.scenarios.find(id);
+  const { commandNumber, step } =
+    (lesson ? lessonStepsOf(lesson) : []).find((each) => each.step.label === label) ?? {};
+  if (commandNumber === undefined || step?.replay === undefined)
+    throw cannotCompare(t().noReplay(label));
+  const whole = await comparedRun(context, id);
+  const track = whole.track.upTo(commandNumber);
+  return await twoConfigurations({ ...whole, track }, changesFor(track, step.replay));
+}
+
 async function twoConfigurations(
-  context: Context,
-  id: string,
+  { run, track, title, isDifferent }: Awaited<ReturnType<typeof comparedRun>>,
   changes: SettingChanges,
 ): Promise<ComparedRuns> {
-  const { run, track, title, isDifferent } = await comparedRun(context, id);
   const changed = await withProgress(
     replayWith(await loadModel(run.modelId), track, changes, { checksMessages: true }),
     worker().replaying(isolate(run.title)),

@@ -9,7 +9,7 @@ import type { Comparison, ComparisonSummary } from '#lessons/comparison';
 import { comparisons, recordedComparisons } from '#content/comparisons/index';
 import { comparedRuns, type ComparedRuns } from './compared-runs';
 import { compareRuns, type RunComparison } from './compare-runs';
-import { verdictOf } from './verdict';
+import { harmsOfSide, verdictOf } from './verdict';
 import { frameData, summaryAt } from '../frames/frame-data';
 import type {
   ComparedFramesParams,
@@ -68,6 +68,7 @@ export class ComparisonRunner {
         phrase: names[side].phrase,
         brokers: rows.brokers,
         outcome: outcomes?.[side] ?? null,
+        harms: harms === null ? [] : harmsOfSide(harms, side),
         scoreboard: showsScoreboard(end.view) ? finalScoreboard(tracks[side]) : null,
         pending: end.view.clients?.producers.reduce((sum, each) => sum + each.pending, 0) ?? 0,
       })),

@@ -1,9 +1,9 @@
 /** The words for a comparison. */
-import { groupBy } from 'es-toolkit';
-import type { Pair } from '#engine/comparison/axis';
+import { groupBy, uniqBy } from 'es-toolkit';
+import type { Pair, SideIndex } from '#engine/comparison/axis';
 import { capitalized, ended, namedPartitions, roundedDuration } from '#i18n/words';
 import t from '#texts/harm-differences';
-import type { ComparisonVerdict } from '../protocol';
+import type { ComparedSide, ComparisonVerdict } from '../protocol';
 import type { Amount, HarmDifference, RunComparison } from './compare-runs';
 import type { RunName } from './run-names';
 
@@ -38,6 +38,24 @@ export function verdictOf(
       ...(tradeOff === null ? [] : [tradeOff]),
     ],
   };
+}
+
+/** The worst harm and its price, as they are in one of the runs. */
+export function harmsOfSide(
+  { harms, price }: RunComparison,
+  side: SideIndex,
+): ComparedSide['harms'] {
+  const worst = [...harms.slice(0, 1), ...price.slice(0, 1), ...harms.slice(1)];
+  return uniqBy(worst, ({ kind }) => kind).map(({ kind, sides, worse }) => {
+    const amount = sides[side];
+    const text =
+      kind === 'paused' || kind === 'stuck'
+        ? amount.value === 0
+          ? t()[`${kind}Never`]
+          : t()[`${kind}For`](lengthOf(amount))
+        : t()[`${kind}Count`](amount.value);
+    return { text, isWorse: worse === side };
+  });
 }
 
 function asSentence(clause: string): string {

@@ -1,3 +1,4 @@
+import { carrierOf } from '#lessons/user-lesson';
 import { scenarioIdOf } from '../storage/run';
 import type { RunContext } from '../runs/run-context';
 
@@ -13,7 +14,8 @@ export async function deleteOutdatedRuns(
   const parents = new Set(repository.summaries().map(({ forkedFrom }) => forkedFrom?.runId));
   for (const runId of repository.storedIds()) {
     const isNeeded = runId === current || parents.has(runId) || runs.find(runId) !== null;
-    if (scenarioIdOf(runId) !== id || isNeeded) continue;
+    const scenarioId = scenarioIdOf(runId) ?? '';
+    if ((carrierOf(scenarioId)?.id ?? scenarioId) !== id || isNeeded) continue;
     // A run that cannot be deleted now is tried again with the next edit.
     await repository.store?.delete(runId).then(
       () => {

@@ -9,7 +9,9 @@ export type ComparisonSource =
   /** An authored comparison of two Kafka versions, or of MiniKafka and Kafka. */
   | { readonly kind: 'kips' | 'versus'; readonly id: string }
   | { readonly kind: 'runs'; readonly run: string; readonly other: string }
-  | { readonly kind: 'changes'; readonly run: string; readonly changes: SettingChanges };
+  | { readonly kind: 'changes'; readonly run: string; readonly changes: SettingChanges }
+  /** The replay of the step with this label. */
+  | { readonly kind: 'replay'; readonly run: string; readonly step: string };
 
 /**
  * New values by the name of a field of the model's configuration form, such as `minInsyncReplicas` or `generation`.
@@ -72,6 +74,8 @@ export interface ComparedSide {
   readonly brokers: readonly BrokerId[];
   /** The authored summary of how the run ends. */
   readonly outcome: string | null;
+  /** The harms in which the runs differ, the worst first, each with its amount in this run. */
+  readonly harms: readonly { readonly text: string; readonly isWorse: boolean }[];
   /** The scoreboard at the end, if the run has simulated clients. */
   readonly scoreboard: Scoreboard | null;
   /** How many records of the run's producers are still pending at the end of the run. */

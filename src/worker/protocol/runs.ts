@@ -8,7 +8,8 @@ import type { MetGoals } from '#core/sandbox-goal';
 import type { RecordValue } from '#core/log';
 import type { FrameView } from '#core/view';
 import type { GradedQuestion } from '#lessons/grading';
-import type { Source } from '#lessons/scenario';
+import type { LessonStep, Source } from '#lessons/scenario';
+import type { ShownBlock, SlideKind } from '#lessons/slide';
 import type { Language } from '#i18n/languages';
 import type { StepKind } from '#engine/story/step';
 import type { Rule } from '#engine/rule/rule';
@@ -287,7 +288,7 @@ export interface RunBranch {
 }
 
 /** A labelled step; `frame` is its last frame. */
-export interface StepInfo {
+export interface StepInfo extends StepParts {
   /** Identifies the step in URLs and files. */
   readonly label: string;
   /** The step's name as users see it. */
@@ -308,6 +309,16 @@ export interface StepInfo {
   readonly automatic?: AutomaticStep;
   /** In a MiniKafka scenario, the method calls that the step makes, and the line that the book's program prints after them. */
   readonly code?: { readonly calls: readonly string[]; readonly printed: string | null };
+}
+
+/** What an author has added to a step. Only a scenario's own run has these, and no branch. */
+export interface StepParts {
+  readonly notes?: string;
+  readonly blocks?: readonly ShownBlock[];
+  readonly slide?: SlideKind;
+  /** Its `scenario` is the id under which that scenario opens here. */
+  readonly include?: NonNullable<LessonStep['include']>;
+  readonly isReplay?: true;
 }
 
 interface AutomaticStep {
@@ -544,6 +555,8 @@ export type RunKind =
       readonly invitations: readonly Invitation[];
       /** The frame that shows a lesson's problem, for its article and the title card of its video; null if it names none. */
       readonly symptomAt: FrameIndex | null;
+      /** The length that its author has planned for a presentation. */
+      readonly minutes: number | null;
     }
   /** One position of a lesson's Try it. */
   | { readonly kind: 'tryIt'; readonly tryIt: TryItInfo }

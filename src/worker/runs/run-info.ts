@@ -12,6 +12,7 @@ import { endsFrom } from '#engine/runs-clock';
 import { conclusionOf } from '../scenarios/conclusion';
 import { invitationsOf } from '../scenarios/invitations';
 import { scenarioCommandCount, lessonOf } from '../scenarios/lesson';
+import { withParts } from '../scenarios/step-parts';
 import type { RunRepository } from './run-repository';
 import { attemptIdOf, exerciseIdOf, lastReceivedFrame } from './run-purpose';
 import t from '#texts/worker';
@@ -59,7 +60,7 @@ export function runInfo(
     isEphemeral: active.open.isEphemeral,
     draftOf: draftOf?.runId ?? null,
     faults: run.kind === 'own' || narration !== undefined ? faultBarsOf(track) : null,
-    steps: lesson.steps,
+    steps: run.kind === 'own' || taught === null ? lesson.steps : withParts(lesson.steps, taught),
     commands: narration === undefined ? lesson.commands : [],
     questions: lesson.questions.map((question) => {
       const previous = lesson.steps.findLast(({ frame }) => frame <= question.askedAt)?.frame ?? 0;
@@ -103,6 +104,7 @@ function kindOf(
       kind: 'scenario',
       invitations: scenario === null ? [] : invitationsOf(scenario, track),
       symptomAt: symptomFrame(scenarioId, steps),
+      minutes: scenario?.minutes ?? null,
     };
   const [attemptId, exerciseId] = [attemptIdOf(runId), exerciseIdOf(runId)];
   if (attemptId !== null) return { kind: 'attempt', attemptId };

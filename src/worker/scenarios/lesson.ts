@@ -9,6 +9,7 @@ import { equalCommands } from '#lessons/equal-commands';
 import { rightChoiceOf, type Grader } from '#lessons/grading';
 import type { Scenario, Source } from '#lessons/scenario';
 import { localizeScenario } from '#lessons/localize';
+import { leavesStage } from '#lessons/slide';
 import { isUserLessonId } from '#lessons/user-lesson';
 import type { Language } from '#i18n/languages';
 import { chosen } from '#i18n/texts';
@@ -103,7 +104,10 @@ export function scenarioSteps(
     return info;
   });
   if (isUserLessonId(scenario.id))
-    return steps.map((info, at) => withCaption(track, info, steps[at - 1]));
+    return steps.map((info, at) => {
+      const step = lessonSteps[info.commandNumber];
+      return step && leavesStage(step) ? info : withCaption(track, info, steps[at - 1]);
+    });
   if (scenario.modelId !== 'minikafka') return steps;
   return steps.map((info, at) => {
     const calls = callsOf(track.commands.slice(steps[at - 1]?.commandNumber, info.commandNumber));

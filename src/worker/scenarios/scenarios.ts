@@ -1,7 +1,7 @@
 import type { Scenario } from '#lessons/scenario';
 import { chosen } from '#i18n/texts';
 import { localizeScenario } from '#lessons/localize';
-import { isUserLessonId } from '#lessons/user-lesson';
+import { asUserLesson, carrierOf, isUserLessonId } from '#lessons/user-lesson';
 import type { TrackHandle } from '#engine/track-handle';
 import { scenarioOfRun } from '#migrations/scenario-versions';
 import { LessonStore } from '../storage/lesson-store';
@@ -44,13 +44,18 @@ export class Scenarios {
 
   /** The scenario with this id if it is already loaded; otherwise null. */
   cached(id: string | null): Scenario | null {
-    return id === null ? null : (this.cache.get(id) ?? this.lessonStore.cached(id));
+    if (id === null) return null;
+    const carrier = carrierOf(id);
+    if (carrier === null) return this.cache.get(id) ?? this.lessonStore.cached(id);
+    const carried = this.cached(carrier.id)?.lessons?.[carrier.index];
+    return carried === undefined ? null : asUserLesson(carried, id);
   }
 
   /** A scenario by id; null if there is none. Throws a Rejection if it cannot be loaded. */
   async find(id: string | null): Promise<Scenario | null> {
     if (id !== null && isUserLessonId(id)) {
-      return (await this.lessonStore.read(id))?.lesson ?? null;
+      await this.lessonStore.read(carrierOf(id)?.id ?? id);
+      return this.cached(id);
     }
     const load = id === null ? undefined : (this.loaders.get(id) ?? this.unlisted.get(id));
     if (load === undefined) return null;

@@ -49,6 +49,7 @@
       versus: { href: '#/versus', text: t().allDifferencesLink },
       runs: null,
       changes: null,
+      replay: null,
     }[source.kind],
   );
   let presenting = $state(false);

@@ -13,17 +13,26 @@
     readonly info: ComparisonInfo;
     readonly moment: ComparedMoment | null;
     readonly showsTitle: boolean;
+    /** What is said at the end, in place of the verdict. */
+    readonly conclusion?: string | undefined;
+    /** False where the caption is shown elsewhere. */
+    readonly hasBand?: boolean;
     /** In pixels. */
     readonly width: number;
     readonly height: number;
   }
-  const { info, moment, showsTitle, width, height }: Props = $props();
-  const { isStacked, unit, bandHeight, stage } = $derived(slideLayout({ width, height }));
+  const { info, moment, showsTitle, conclusion, hasBand = true, width, height }: Props = $props();
+  const { isStacked, unit, bandHeight, stage } = $derived(slideLayout({ width, height }, hasBand));
   const index = $derived(moment?.index ?? 0);
   const isAtRest = $derived(moment?.isAtRest ?? true);
   const caption = $derived(captionAt(info, index, isAtRest));
   const difference = $derived(showsTitle ? null : caption.difference);
-  const verdict = $derived(isAtRest && index === info.instants - 1 ? verdictText(info) : null);
+  const isAtEnd = $derived(isAtRest && index === info.instants - 1 && !showsTitle);
+  const verdict = $derived(isAtEnd ? (conclusion ?? verdictText(info)) : null);
+  /** An author's conclusion need not say what the safer setting costs. */
+  const price = $derived(
+    verdict === null || verdict === verdictText(info) ? undefined : info.verdict?.price.at(-1),
+  );
 </script>
 
 <div
@@ -37,16 +46,27 @@
       <section data-testid="compared">
         <h2 style:height="{SLIDE_NAME_HEIGHT * unit}px">
           <SideName name={info.sides[side].name} />
+          {#each isAtEnd ? info.sides[side].harms.slice(0, 2) : [] as { text, isWorse } (text)}
+            <span class={['harm', { worse: isWorse }]} data-testid="harm">
+              {isWorse ? '✗' : '✓'}
+              {text}
+            </span>
+          {/each}
         </h2>
         <ComparedStage moment={moment.sides[side]} {...stage} {difference} />
       </section>
     {/each}
-    <footer style:height="{bandHeight}px">
+    <footer
+      class={{ concluding: verdict !== null }}
+      style:height="{bandHeight}px"
+      hidden={!hasBand}
+    >
       <div class="caption" data-testid="difference" aria-live={isAtRest ? 'polite' : 'off'}>
         {#if showsTitle}
           <p class="headline">{info.title}</p>
         {:else if verdict !== null}
           <p class={['headline', { long: verdict.length > 120 }]}>{verdict}</p>
+          {#if price !== undefined}<p class="event">{price}</p>{/if}
         {:else if difference !== null}
           <p class={['headline', { long: caption.text.length > 120 }]}>
             <b>{caption.lead}</b>
@@ -85,8 +105,32 @@
     align-items: center;
     padding-inline: calc(14 * var(--u));
     font-size: 1.1em;
+    gap: 0.5em;
+    white-space: nowrap;
   }
-  footer {
+  .harm {
+    flex: none;
+    padding: 0.15em 0.6em;
+    border-radius: 1em;
+    background: var(--ok-bg);
+    color: var(--ok);
+    font-size: 0.82em;
+  }
+  .harm.worse {
+    background: var(--bad-bg);
+    color: var(--bad);
+  }
+  footer.concluding {
+    grid-template-rows: minmax(0, 1fr);
+  }
+  .concluding .caption {
+    display: grid;
+    align-content: center;
+  }
+  .concluding .timeline {
+    display: none;
+  }
+  footer:not([hidden]) {
     display: grid;
     grid-column: 1 / -1;
     grid-template: minmax(0, 1fr) calc(38 * var(--u)) / minmax(0, 1fr);

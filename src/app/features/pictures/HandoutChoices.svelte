@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { letterOf } from '#present/stops';
+  import { letterOf } from '#cues/stops';
   import t from '#texts/pictures';
 
   /** A question with choices to tick. Any later figure could give the answer away, so it ends its page. */

@@ -2,7 +2,7 @@
   import { foreign } from '#i18n/format';
   import type { Language } from '#i18n/languages';
   import { paragraph } from '#i18n/words';
-  import { answerLine } from '#present/stops';
+  import { answerLine } from '#cues/stops';
   import HandoutChoices from './HandoutChoices.svelte';
   import Slide from './Slide.svelte';
   import type { LoadedFigure } from './slide-moments';

@@ -1,13 +1,9 @@
-import { readyMadeTalk } from '#content/talks/talks';
 import { writeLesson } from '#files/lesson-format';
 import { linkCode } from '#files/link-code';
 import { readAs } from '#files/read-file';
 import type { ExportSubject } from '#files/single-file';
-import type { PlaylistPosition } from '#lessons/playlist';
-import { playlistToShow } from '#present/playlists/find-playlist';
 import { playlistStore } from '#present/playlists/store.svelte.ts';
 import { withLessonIds } from '#present/playlists/carried-lessons';
-import type { Session } from '../../run/session.svelte';
 import { sendRequest, type Simulator } from '../../run/simulator';
 import { scenarioHash } from '../../ui/routes/route';
 import { savedWork } from '../../ui/saved-work/store.svelte';
@@ -58,12 +54,4 @@ export async function addSubject(simulator: Simulator, subject: ExportSubject): 
 
 function talkOpening(talkId: string): Opening {
   return { hash: `#/playlists/${talkId}`, talkId };
-}
-
-/** The talk's first item; null if it cannot be presented, which its page explains. */
-export async function startOfTalk(session: Session, id: string): Promise<PlaylistPosition | null> {
-  const playlist = await playlistToShow(session, id);
-  if (typeof playlist === 'string') return null;
-  const minutes = readyMadeTalk(id)?.minutes;
-  return { playlist, item: 0, ...(minutes !== undefined && { minutes }) };
 }

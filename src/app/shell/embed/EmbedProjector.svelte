@@ -7,7 +7,7 @@
   import { figureWording } from '#present/figure-wording';
   import { PROJECTOR_STAGE } from '#present/layout/audience-view';
   import Narration from '#present/Narration.svelte';
-  import { answerLine, letterOf } from '#present/stops';
+  import { answerLine, letterOf } from '#cues/stops';
   import { beforeAnswers } from '#app/run/unanswered';
   import t from '#texts/present';
   import shellTexts from '#texts/shell';

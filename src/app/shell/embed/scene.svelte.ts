@@ -1,5 +1,5 @@
 import { Movement } from '#present/movement.svelte.ts';
-import { stopFrom, stopsOf, type PresentationPosition, type Stop } from '#present/stops';
+import { stopFrom, stopsOf, type PresentationPosition, type Stop } from '#cues/stops';
 import type { QuestionInfo } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import { WHOLE_RUN, type FrameRange } from './step-range';

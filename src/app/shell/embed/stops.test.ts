@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stopsOf } from '#present/stops';
+import { stopsOf } from '#cues/stops';
 import type { RunInfo } from '#worker/protocol/index';
 import { framesOfStops, stopNumber } from './stops';
 

@@ -1,4 +1,4 @@
-import type { Stop } from '#present/stops';
+import type { Stop } from '#cues/stops';
 
 /** The frames that Back and Next go to, in order. A question shares the frame of the step before it, if it has one. */
 export function framesOfStops(stops: readonly Stop[]): readonly number[] {

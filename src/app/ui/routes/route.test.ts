@@ -16,6 +16,7 @@ describe('link', () => {
       kind: 'scenario' as const,
       invitations: [],
       symptomAt: null,
+      minutes: null,
       frame: 5,
     };
     expect(formatRoute(place, place.frame)).toBe('#/minikafka/shrink-recover-fence/5');

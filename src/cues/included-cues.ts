@@ -1,0 +1,50 @@
+/** The cues of a step that includes steps of another scenario. */
+import type { FrameIndex } from '#core/ids';
+import t from '#texts/present';
+import type { RunInfo, StepInfo } from '#worker/protocol/index';
+import type { QuestionCue, StepCue } from './cue';
+import { cueOfStop, wayIn } from './run-cues';
+import { stopsOf, type Stop } from './stops';
+
+interface Audience {
+  /** The last frame of the included run that the audience has seen for certain. */
+  readonly seen: FrameIndex | undefined;
+  /** A consequence stops at every step on the way, even if it names only its last. */
+  readonly isConsequence: boolean;
+}
+
+/** The cues, or a sentence on why there are none. */
+export function includedCues(
+  step: StepInfo,
+  run: RunInfo,
+  { seen = run.steps[0]?.frame ?? 0, isConsequence }: Audience,
+): readonly (StepCue | QuestionCue)[] | string {
+  const { from, to } = step.include ?? {};
+  const all = stopsOf(run);
+  const first = from === undefined ? 0 : indexOfStep(all, from);
+  const last = to === undefined ? all.length - 1 : indexOfStep(all, to);
+  if (first === -1 || last === -1)
+    return t().includedStepMissing(run.title, (first === -1 ? from : to) ?? '');
+  if (first > last) return t().includedStepsReversed(run.title, from ?? '', to ?? '');
+  const afterSeen = all.findIndex((stop) => stop.step?.frame === seen) + 1;
+  // The questions that lead to a step belong to it.
+  const ownStart = all.slice(0, first).findLastIndex((stop) => stop.step !== null) + 1;
+  const start = isConsequence && first === last && afterSeen <= last ? afterSeen : ownStart;
+  const stops = all.slice(start, last + 1);
+  const before = all[start - 1]?.frame ?? 0;
+  // Going back in a run plays only the step at which it arrives.
+  const origin = Math.min(seen, before);
+  const end = stops.at(-1);
+  if (step.text === null || end === undefined)
+    return stops.map((stop, at) => cueOfStop(run, stop, stops[at - 1]?.frame ?? origin));
+  const way = wayIn(run, origin, end.frame, { playsFrom: before });
+  const { name, text, blocks = [] } = step;
+  return [{ kind: 'step', name, run, ...way, text, isRetold: true, blocks, answers: null }];
+}
+
+/** An author may write a step's label, or the name that the story shows. */
+function indexOfStep(stops: readonly Stop[], given: string): number {
+  const index = stops.findIndex(({ step }) => step?.label === given);
+  if (index !== -1) return index;
+  return stops.findIndex(({ step }) => step?.name.toLowerCase() === given.toLowerCase());
+}
