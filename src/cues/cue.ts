@@ -17,6 +17,8 @@ export interface CuePlace {
   readonly key: string;
   /** The label of the document's step that it belongs to. A replay or an include has several cues. */
   readonly label: string;
+  /** The frame of the document's own run at which it stands. It is Infinity for the Try it and the takeaway. */
+  readonly anchor: FrameIndex;
   /** The number of its step in the presenter's list, from 0. A question has that of the step which answers it. */
   readonly step: number;
   /** The speaker's notes; empty if there are none. */
@@ -88,6 +90,13 @@ export interface ComparisonCue extends Way {
 
 export type CueContent = SlideCue | StepCue | QuestionCue | TryCue | ComparisonCue;
 export type Cue = CueContent & CuePlace;
+
+/** A step or a question of a run. */
+export type RunCue = (StepCue | QuestionCue) & CuePlace;
+
+export function isOfRun(cue: Cue | undefined): cue is RunCue {
+  return cue?.kind === 'step' || cue?.kind === 'question';
+}
 
 /** The cue's question, choices or guess waits for the audience. */
 export function isVote(cue: Cue | undefined): boolean {

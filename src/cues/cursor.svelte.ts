@@ -1,3 +1,4 @@
+import type { FrameIndex } from '#core/ids';
 import type { Cue } from './cue';
 
 export interface CursorState {
@@ -8,24 +9,21 @@ export interface CursorState {
 }
 
 /** A position in a list of cues. It holds a key, because the list grows when the cases of a Try it arrive. */
-export class Cursor {
+export class Cursor<One extends Cue = Cue> {
   state = $state.raw<CursorState>({ key: null, isChosen: false });
 
-  readonly index: number = $derived.by(() =>
-    Math.max(
-      0,
-      this.cues().findIndex(({ key }) => key === this.state.key),
-    ),
-  );
   /** Undefined while the list is empty. */
-  readonly cue: Cue | undefined = $derived.by(() => this.cues()[this.index]);
+  readonly cue: One | undefined = $derived.by(() => {
+    const cues = this.cues();
+    return cues.find(({ key }) => key === this.state.key) ?? cues[0];
+  });
 
-  constructor(private readonly cues: () => readonly Cue[]) {}
+  constructor(private readonly cues: () => readonly One[]) {}
 
   /** The cue that a press leads to; undefined at either end. */
-  towards(direction: -1 | 1): Cue | undefined {
+  towards(direction: -1 | 1, cue = this.cue): One | undefined {
     const cues = this.cues();
-    const { index, cue } = this;
+    const index = cues.findIndex(({ key }) => key === cue?.key);
     if (direction === 1) {
       const chosen = this.state.isChosen ? cue?.choice : null;
       const isSkipped = ({ choice }: Cue): boolean =>
@@ -38,16 +36,24 @@ export class Cursor {
     return cues.find(({ key }) => key === decision) ?? previous;
   }
 
+  /** The cue that a playhead in the document's own run has reached last. At one frame, a step comes before its question. */
+  reachedAt(frame: FrameIndex): One | undefined {
+    const cues = this.cues();
+    const anchor = cues.findLast((cue) => cue.anchor <= frame)?.anchor;
+    return cues.find((cue) => cue.anchor === anchor);
+  }
+
   /** The first cue of a choice of the decision that the cursor is at or in. `index` counts from 0. */
-  consequenceOf(index: number): Cue | undefined {
+  consequenceOf(index: number): One | undefined {
     const decision = this.cue?.choice?.decision ?? this.cue?.key;
     return this.cues().find(
-      ({ choice }) => choice?.decision === decision && choice?.index === index,
+      ({ choice }) => choice !== null && choice.decision === decision && choice.index === index,
     );
   }
 
   /** A choice holds for as long as the cursor stays in its consequence. */
   moveTo({ key, step }: Cue, { isChosen = false } = {}): void {
+    if (key === this.state.key && !isChosen) return;
     this.state = { key, isChosen: isChosen || (this.state.isChosen && step === this.cue?.step) };
   }
 }

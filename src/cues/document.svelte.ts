@@ -7,7 +7,7 @@ import t from '#texts/present';
 import type { ComparisonSource, OpeningRequest, RunInfo, RunOfKind } from '#worker/protocol/index';
 import type { Compared } from './comparison-cues';
 import type { Cue } from './cue';
-import { cuesOf, cuesOfComparison, includedTry, tryKey, type CueList, type Parts } from './list';
+import { cuesOf, cuesOfComparison, includedTry, tryKey, type CueList } from './list';
 import type { TryCases } from './try-cues';
 import { tryStopsOf } from './try-stops';
 
@@ -19,23 +19,16 @@ export type CueSubject =
 
 /** A document, a run or a comparison with its cues. The runs that they show stay open in the worker until `close`. */
 export class CuedDocument {
-  /** Null for a comparison. Whoever changes the run sets this again. */
+  /** Null for a comparison. */
   run = $state.raw<RunInfo | null>(null);
+  private list = $state.raw<CueList>({ cues: [], problems: [] });
   private compared: Compared | null = null;
-  private tries = $state.raw<Parts['tries']>(new Map());
+  private readonly tries = new Map<string, TryCases | string>();
   private readonly runs = new Map<string, RunInfo | string>();
   private readonly replays = new Map<string, Compared | string>();
   private readonly casesLoading = new Map<string, Promise<void>>();
   private readonly references: string[] = [];
   private readonly closing = new AbortController();
-
-  private readonly list: CueList = $derived.by(() => {
-    const { run, runs, tries, replays, compared } = this;
-    if (compared !== null) return cuesOfComparison(compared);
-    return run === null ? { cues: [], problems: [] } : cuesOf(run, { runs, tries, replays });
-  });
-  readonly cues: readonly Cue[] = $derived(this.list.cues);
-  readonly problems: readonly string[] = $derived(this.list.problems);
 
   /** Its session has no run of its own, so a request about a cue's run does not depend on the partition that the page has open. */
   private constructor(readonly session: Session) {}
@@ -52,22 +45,44 @@ export class CuedDocument {
     }
   }
 
+  get cues(): readonly Cue[] {
+    return this.list.cues;
+  }
+
+  get problems(): readonly string[] {
+    return this.list.problems;
+  }
+
   get title(): string {
     return this.compared?.info.title ?? this.run?.title ?? '';
   }
 
+  /** Lists the cues again, after the run has changed. */
+  update(run: RunInfo): void {
+    const { runs, tries, replays } = this;
+    this.run = run;
+    this.list = cuesOf(run, { runs, tries, replays });
+  }
+
+  /** The run of the document itself, or of a scenario that it includes. */
+  readonly lessonOf = (scenarioId: string | null): RunInfo | undefined =>
+    [this.run, ...this.runs.values()].find(
+      (run): run is RunInfo => typeof run === 'object' && run?.scenarioId === scenarioId,
+    );
+
   /** Finds all cases of a cue's Try it, which adds their cues. That takes a run for each value of its slider. */
   loadCases({ run }: { readonly run: RunOfKind<'tryIt'> }): Promise<void> {
     const [key, cases] =
-      [...untrack(() => this.tries)].find(
-        ([, each]) => typeof each === 'object' && each.runs.includes(run),
-      ) ?? [];
+      [...this.tries].find(([, each]) => typeof each === 'object' && each.runs.includes(run)) ?? [];
     if (key === undefined || typeof cases !== 'object' || cases.chart !== null)
       return Promise.resolve();
     const loading =
       this.casesLoading.get(key) ??
       this.findCases(run)
-        .then((found) => void (this.tries = new Map([...this.tries, [key, found]])))
+        .then((found) => {
+          this.tries.set(key, found);
+          if (this.run !== null) this.update(this.run);
+        })
         .finally(() => this.casesLoading.delete(key));
     this.casesLoading.set(key, loading);
     return loading;
@@ -91,6 +106,7 @@ export class CuedDocument {
   private async load(subject: CueSubject): Promise<void> {
     if ('comparison' in subject) {
       this.compared = await this.compare(subject.comparison);
+      this.list = cuesOfComparison(this.compared);
       return;
     }
     let run = await ('runId' in subject
@@ -98,14 +114,13 @@ export class CuedDocument {
       : this.scenario(subject.scenarioId));
     const scenarioId = run.scenarioId ?? '';
     if (run.kind === 'tryIt') run = await this.scenario(scenarioId);
-    const tries = new Map<string, TryCases | string>();
     const addTry = async (id: string, position: string): Promise<void> => {
       const first = await orProblem(this.tryRun(id, position));
       const cases = typeof first === 'string' ? first : { runs: [first], chart: null };
-      tries.set(tryKey(id, position), cases);
+      this.tries.set(tryKey(id, position), cases);
     };
     for (const step of run.steps) {
-      if (step.isReplay) {
+      if (step.replay !== undefined) {
         const source = { kind: 'replay', run: scenarioId, step: step.label } as const;
         this.replays.set(step.label, await orProblem(this.compare(source)));
       }
@@ -117,8 +132,7 @@ export class CuedDocument {
       if (position !== null) await addTry(id, position);
     }
     if (run.kind === 'scenario' && run.hasTryIt) await addTry(scenarioId, TRY_LABEL);
-    this.tries = tries;
-    this.run = run;
+    this.update(run);
   }
 
   private async findCases(first: RunOfKind<'tryIt'>): Promise<TryCases> {

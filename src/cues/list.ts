@@ -8,7 +8,7 @@ import t from '#texts/present';
 import type { RunInfo, StepInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
 import { comparisonCues, replayCues, type Compared } from './comparison-cues';
-import type { Cue, CueContent, CuePlace } from './cue';
+import { isOfRun, type Cue, type CueContent, type CuePlace, type RunCue } from './cue';
 import { includedCues } from './included-cues';
 import { cueOfStop } from './run-cues';
 import { stopsOf } from './stops';
@@ -26,8 +26,6 @@ export interface Parts {
   /** By the step's label. */
   readonly replays: ReadonlyMap<string, Compared | string>;
 }
-
-export const NO_PARTS: Parts = { runs: new Map(), tries: new Map(), replays: new Map() };
 
 export interface CueList {
   readonly cues: readonly Cue[];
@@ -66,38 +64,58 @@ export function cuesOf(run: RunInfo, parts: Parts): CueList {
     return typeof cases === 'object' ? tryCues(cases) : (cases ?? []);
   }
 
-  const stops = stopsOf(run);
-  for (const [at, stop] of stops.entries()) {
-    const { step } = stop;
-    // A question belongs to the step that answers it.
-    const owner = step ?? run.steps.find(({ frame }) => frame > stop.frame);
+  for (const { step, owner, cue } of ownSteps(run)) {
     if (step?.slide !== undefined) {
       list.addSlide(step, { kind: step.slide, heading: step.name, blocks: step.blocks ?? [] });
     } else if (step?.include !== undefined) {
       list.addExcursion(step, included(step, step.include.scenario));
-    } else if (step?.isReplay) {
+    } else if (step?.replay !== undefined) {
       const compared = parts.replays.get(step.label);
       list.addExcursion(
         step,
         typeof compared === 'object' ? replayCues(compared, step) : (compared ?? []),
       );
-    } else list.add(owner ?? { label: '' }, [cueOfStop(run, stop, stops[at - 1]?.frame ?? 0)]);
+    } else list.add(owner, [cue]);
   }
   if (run.kind === 'scenario' && run.hasTryIt)
-    list.add({ label: TRY_LABEL }, casesOf(run.scenarioId ?? '', TRY_LABEL));
+    list.add({ label: TRY_LABEL, frame: Infinity }, casesOf(run.scenarioId ?? '', TRY_LABEL));
   const closing = closingSlideOf(run);
   if (closing !== null)
     list.addSlide(
-      { label: CLOSING_LABEL },
+      { label: CLOSING_LABEL, frame: Infinity },
       closing,
       run.kind === 'whatIf' ? t().causes : undefined,
     );
   return { cues: list.cues, problems: [...new Set(list.problems)] };
 }
 
+/** The cues of a run alone from a frame on, in which a slide, a replay or an include is one step. */
+export function cuesOfRun(run: RunInfo, first: FrameIndex): readonly RunCue[] {
+  const list = new ListBuilder();
+  const steps = ownSteps(run).filter(({ cue }) => cue.frame >= first);
+  const opening = steps[0]?.cue;
+  if (opening?.frame !== first || opening.kind === 'question') {
+    const stop = { frame: first, step: null, asks: null, answers: null };
+    list.add({ label: '', frame: first }, [{ ...cueOfStop(run, stop, first), name: '' }]);
+  }
+  for (const { owner, cue } of steps) list.add(owner, [cue]);
+  return list.cues.filter(isOfRun);
+}
+
+function ownSteps(run: RunInfo) {
+  return stopsOf(run).map((stop, at, stops) => {
+    const { step, frame } = stop;
+    // A question belongs to the step that answers it.
+    const { label = '', notes = '' } = step ?? run.steps.find((each) => each.frame > frame) ?? {};
+    const cue = cueOfStop(run, stop, stops[at - 1]?.frame ?? 0);
+    return { step, owner: { label, notes, frame }, cue };
+  });
+}
+
 export function cuesOfComparison(compared: Compared): CueList {
   const list = new ListBuilder();
-  for (const cue of comparisonCues(compared)) list.add({ label: String(cue.frame) }, [cue]);
+  for (const cue of comparisonCues(compared))
+    list.add({ label: String(cue.frame), frame: cue.frame }, [cue]);
   return { cues: list.cues, problems: [] };
 }
 
@@ -111,7 +129,7 @@ function closingSlideOf(run: RunInfo): Slide | null {
   return takeaway === '' ? null : textSlide('summary', t().takeaway, [takeaway]);
 }
 
-type Owner = Pick<StepInfo, 'label' | 'notes'>;
+type Owner = Pick<StepInfo, 'label' | 'notes' | 'frame'>;
 
 /** Gives each cue its place. */
 class ListBuilder {
@@ -139,7 +157,7 @@ class ListBuilder {
   }
 
   add(
-    { label, notes = '' }: Owner,
+    { label, notes = '', frame: anchor }: Owner,
     contents: readonly CueContent[] | string,
     choice: CuePlace['choice'] = null,
   ): void {
@@ -156,7 +174,7 @@ class ListBuilder {
       const count = this.counts.get(label) ?? 0;
       this.counts.set(label, count + 1);
       const step = (previous?.step ?? -1) + (goesOn ? 0 : 1);
-      this.cues.push({ ...content, key: `${label}/${count}`, label, step, notes, choice });
+      this.cues.push({ ...content, key: `${label}/${count}`, label, anchor, step, notes, choice });
     }
   }
 }

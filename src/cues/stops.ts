@@ -2,7 +2,7 @@ import type { FrameIndex } from '#core/ids';
 import t from '#texts/present';
 import type { StepInfo, QuestionInfo, RunInfo } from '#worker/protocol/index';
 
-/** A place at which a presentation stands still: one press leads from one to the next. */
+/** A step or a question of one run. */
 export interface Stop {
   readonly frame: FrameIndex;
   /** Null at a question, and where a question is answered by a step without a label. */
@@ -11,12 +11,6 @@ export interface Stop {
   readonly asks: QuestionInfo | null;
   /** The question that this step answers. */
   readonly answers: QuestionInfo | null;
-}
-
-/** Where a presentation is: a frame, and whether its question is shown. */
-export interface PresentationPosition {
-  readonly frame: FrameIndex;
-  readonly asking: boolean;
 }
 
 /** The stops of a run in order: its steps, with each question one key press before the step that answers it. */
@@ -40,40 +34,9 @@ export function stopsOf(run: Pick<RunInfo, 'steps' | 'questions'> | null): reado
   const bare = questions
     .filter(({ answeredAt }) => !steps.some(({ frame }) => frame === answeredAt))
     .map((answers) => ({ frame: answers.answeredAt, step: null, asks: null, answers }));
-  return [...narrated, ...asked, ...bare].sort(
-    (a, b) => orderOf(positionOf(a)) - orderOf(positionOf(b)),
-  );
-}
-
-/** The stops that lead to the step with this label: any questions since the previous step, then the step itself. */
-export function stopsTo(stops: readonly Stop[], label: string): readonly Stop[] {
-  const end = stops.findIndex(({ step }) => step?.label === label);
-  const before = stops.slice(0, Math.max(0, end)).findLastIndex(({ step }) => step !== null);
-  return stops.slice(before + 1, end + 1);
-}
-
-/** The place of a stop. */
-export function positionOf(stop: Stop): PresentationPosition {
-  return { frame: stop.frame, asking: stop.asks !== null };
-}
-
-/** A question comes after the frame before which it is asked. */
-function orderOf({ frame, asking }: PresentationPosition): number {
-  return frame * 2 + (asking ? 1 : 0);
-}
-
-/** The stop after (1) or before (-1) a place, which need not be a stop itself; null: there is none. */
-export function stopFrom(
-  stops: readonly Stop[],
-  place: PresentationPosition,
-  direction: -1 | 1,
-): Stop | null {
-  const here = orderOf(place);
-  const found =
-    direction === 1
-      ? stops.find((stop) => orderOf(positionOf(stop)) > here)
-      : stops.findLast((stop) => orderOf(positionOf(stop)) < here);
-  return found ?? null;
+  // A question comes after the step at whose frame it is asked.
+  const orderOf = ({ frame, asks }: Stop): number => frame * 2 + (asks === null ? 0 : 1);
+  return [...narrated, ...asked, ...bare].sort((one, other) => orderOf(one) - orderOf(other));
 }
 
 /** The letter that the audience sees for a choice. */

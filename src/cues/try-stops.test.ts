@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tryStopFrom, tryStopsOf } from './try-stops';
+import { tryStopsOf } from './try-stops';
 
 /** Each option's regions are given as one digit for each value. */
 function stopsOf(value: number, options: Record<string, string>) {
@@ -25,10 +25,4 @@ test.each([
       .map(({ option, value }) => `${option}${value}`)
       .join(' '),
   ).toBe(expected);
-});
-
-test('after a drag, a press counts from the nearest stop', () => {
-  const stops = stopsOf(0, { a: '0011122' });
-  expect(tryStopFrom(stops, { value: 2, option: 'a' }, 1)?.value).toBe(5);
-  expect(tryStopFrom(stops, { value: 6, option: 'a' }, 1)).toBeNull();
 });

@@ -42,15 +42,3 @@ export function tryStopsOf(
     });
   return [...visited.map((at) => stopAt(at, start.option)), ...switched];
 }
-
-/** The stop after or before the one that is nearest to a position, which the user may have set. */
-export function tryStopFrom(
-  stops: readonly TryStop[],
-  { value, option }: TryStop,
-  direction: -1 | 1,
-): TryStop | null {
-  const distances = stops.map((stop) =>
-    stop.option === option ? Math.abs(stop.value - value) : Infinity,
-  );
-  return stops[distances.indexOf(Math.min(...distances)) + direction] ?? null;
-}

@@ -54,6 +54,14 @@ export function choicesOf({ kind, blocks }: Slide): readonly string[] {
 }
 
 /** Whether a step shows something else than its lesson's own stage. */
-export function leavesStage({ slide, replay, include }: LessonStep): boolean {
+export function leavesStage({
+  slide,
+  replay,
+  include,
+}: {
+  slide?: unknown;
+  replay?: unknown;
+  include?: unknown;
+}): boolean {
   return (slide ?? replay ?? include) !== undefined;
 }

@@ -104,8 +104,3 @@ function upgradeFields(text: string): string {
   }
   return JSON.stringify(Object.fromEntries(fields));
 }
-
-/** A reviver for the JSON of a window's presentation, whose run and talk name their scenarios. */
-export function upgradePresentationField(name: string, value: unknown): unknown {
-  return name === 'scenarioId' && typeof value === 'string' ? upgradeScenarioId(value) : value;
-}

@@ -20,12 +20,11 @@
   import AudienceControls from './AudienceControls.svelte';
   import AudienceQuestion from './AudienceQuestion.svelte';
   import CaptionBand from './CaptionBand.svelte';
+  import CoverScreen from './CoverScreen.svelte';
   import Narration from './Narration.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
   import TalkTimeline from './TalkTimeline.svelte';
-  import { slideOf } from '#lessons/playlist';
-  import TextSlide from './TextSlide.svelte';
   import WhatIfDialog from './WhatIfDialog.svelte';
   import type { WindowProps } from './window-props';
   import { reproducedRuns } from '#app/run/reproduced-runs.svelte.ts';
@@ -64,20 +63,21 @@
     // On the way to its question, a step's name would be the answer.
     name: navigation.asking ? undefined : navigation.steps[navigation.at]?.name,
   });
-  const { slide } = $derived(presentation);
-  const showsOnlySlide = $derived(slide !== null && notes === null);
+  const isCovered = $derived(presentation.isCovered || presentation.isBlank);
+  const showsOnlySlide = $derived(isCovered && notes === null);
   const answered = $derived(notes === null ? navigation.answered : null);
-  const isTryIt = $derived(slide === null && session.run?.kind === 'tryIt');
+  const isTryIt = $derived(!isCovered && session.run?.kind === 'tryIt');
   const lead = $derived.by(() => {
     if (presentation.whatIf !== null) {
       if (session.run?.kind === 'whatIf' && !words.startsWith(session.run.whatIf.question))
         return presentation.whatIf;
-      return presentation.seenSteps.length > 0 ? (session.run?.title ?? '') : '';
+      return presentation.isAboutOther ? (session.run?.title ?? '') : '';
     }
     if (isTryIt) return null;
     if (player.pace === 'rewind') return t().rewinding;
     if (player.pace === 'fast-forward') return t().fastForwarding;
-    if (answered === null && navigation.choice !== null) return t().chosen(navigation.choice);
+    const choice = navigation.cue?.choice;
+    if (answered === null && choice) return t().chosen(choice.text);
     if (answered !== null) return answerLine(answered);
     // The audience must not take a run that was made from logs for what happened.
     const origin = reproducedRuns.get(session.run?.runId)?.label();
@@ -100,8 +100,7 @@
     }, IDLE_MS);
   }
 
-  $effect(presentation.prepareAhead);
-  $effect(presentation.save);
+  $effect(presentation.followScreen);
   $effect(presentation.announceQuestion);
 
   onMount(() => {
@@ -109,12 +108,7 @@
     const letSleep = keepAwake();
     wake();
     presentation.begin();
-    mode.onreplaced = () => {
-      navigation.asking = false;
-      presentation.link.tell();
-    };
     return () => {
-      mode.onreplaced = null;
       clearTimeout(idleTimer);
       presentation.end();
       letScreenGo();
@@ -127,7 +121,7 @@
     const { run } = session;
     const room = presentation.link.room ?? '';
     if (presentation.link.connected && focusPresenter(room)) return;
-    // Until the first run is open, the URL is still the playlist's page. The window follows this one anyway.
+    // Until the first run is open, the URL is still the talk's page. The window follows this one anyway.
     const hash =
       run === null || run.kind === 'whatIf' ? '' : frameHash(run, session.index, diagram.display);
     const canLink = canLinkWindows();
@@ -169,7 +163,7 @@
   data-theme={theme.current === 'system' ? 'light' : theme.current}
 >
   <div class="upper">
-    {#if slide === null}
+    {#if !isCovered}
       <PresentationScreen
         {presentation}
         {pointing}
@@ -178,7 +172,7 @@
         onpoint={presentation.point}
       />
     {:else}
-      <TextSlide slide={slideOf(slide)} tag="h1" onchoose={presentation.choose} />
+      <CoverScreen {presentation} tag="h1" />
     {/if}
     <AudienceControls {awake} isColumn={!small.current} onact={performKeyAction} />
   </div>
@@ -197,18 +191,18 @@
       {#if navigation.question !== null}
         <AudienceQuestion question={navigation.question} />
       {:else}
-        <CaptionBand moment={small.current || slide !== null ? null : session.moment} {step}>
+        <CaptionBand moment={small.current || isCovered ? null : session.moment} {step}>
           <Narration
             text={words}
             letter={answered === null ? null : letterOf(answered.right)}
             {lead}
-            tag={slide === null ? 'h1' : 'p'}
+            tag={!isCovered ? 'h1' : 'p'}
             isQuiet={notes !== null}
-            tiles={slide === null ? session.moment?.frame.tiles : []}
+            tiles={!isCovered ? session.moment?.frame.tiles : []}
           />
         </CaptionBand>
       {/if}
-      {#if slide === null}
+      {#if !isCovered}
         <div class="timeline"><TalkTimeline {presentation} /></div>
       {/if}
     </div>

@@ -45,8 +45,7 @@
     const isClicked = leavesField || (!hasTabbed && input?.type === 'range');
     const press = { ...pressOf(event), ...(isClicked && { typing: false }) };
     const action =
-      presentActionOf(press, keepsArrows) ??
-      (presentation.navigation.playlist && talkActionOf(press));
+      presentActionOf(press, keepsArrows) ?? (presentation.isTalk ? talkActionOf(press) : null);
     const isKept =
       NEVER.includes(event.key.toLowerCase()) && !press.typing && !press.modified && !press.control;
     if (action === null && !isKept) return;

@@ -42,12 +42,8 @@
       { isSmall: phone, hasChart: session.run?.kind === 'tryIt' },
     ),
   );
-  /** A speaker's own run can be changed in front of the audience, unless it is a part of a talk. */
-  const controls = $derived(
-    isOwn(session.run) && presentation.navigation.state().following === null
-      ? stageControls(context, layer, phone)
-      : undefined,
-  );
+  /** A speaker's own run can be changed in front of the audience. */
+  const controls = $derived(isOwn(session.run) ? stageControls(context, layer, phone) : undefined);
   const shown = $derived(moment?.frame);
   const zoom = $derived.by(() => {
     if (presentation.zoom === null || shown === undefined) return WHOLE;

@@ -45,15 +45,14 @@
     whatIf === null ? (plan[navigation.at + 1] ?? presentation.targetMinutes * 60_000) : Infinity,
   );
   const question = $derived(
-    navigation.question ??
-      (typeof preview !== 'string' && 'question' in preview ? preview.question : null),
+    navigation.question ?? (typeof preview === 'string' ? null : preview.question),
   );
 
   // The old preview stays until the new one is ready, so that the pane does not flash.
   $effect(() => {
     let isWanted = true;
     const atEnd = whatIf === null ? t().lastStep : t().returnsToTalk;
-    void previewOf(presentation, session)
+    void previewOf(navigation)
       .catch(() => t().openFailed)
       .then((found) => {
         if (isWanted) preview = found ?? atEnd;
@@ -61,7 +60,7 @@
     return () => (isWanted = false);
   });
 
-  $effect(presentation.prepareAhead);
+  $effect(presentation.followScreen);
 
   onMount(() => {
     const letSleep = keepAwake();
@@ -106,7 +105,7 @@
       <h1 data-testid="step-number">
         {whatIf ?? positionText(navigation.at, navigation.steps.length)}
       </h1>
-      <small>{(presentation.slide && navigation.playlist?.title) ?? session.run?.title}</small>
+      <small>{session.run?.title}</small>
     </div>
     <PresenterTime {presentation} {until} />
     {#if whatIf !== null}

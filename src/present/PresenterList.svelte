@@ -21,10 +21,10 @@
 </script>
 
 <PresenterPane label={t().stepsName}>
-  {#snippet head()}{navigation.playlist?.title ?? t().stepsName}{/snippet}
+  {#snippet head()}{navigation.document?.title ?? t().stepsName}{/snippet}
   {#snippet aside()}<span>{t().stepCount(navigation.steps.length)}</span>{/snippet}
   <ol class="bare" data-testid="playlist">
-    {#each navigation.steps as { key, name, begins }, at (key)}
+    {#each navigation.steps as { name, begins }, at (at)}
       {#if begins !== null}
         <li class="begins fine">{begins}</li>
       {/if}

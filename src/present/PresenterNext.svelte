@@ -1,13 +1,10 @@
 <script lang="ts">
-  import { figureWording } from './figure-wording';
-  import { Stage } from '#app/drawing/index';
+  import CuePicture from '#cues/CuePicture.svelte';
   import { PROJECTOR_STAGE } from './layout/audience-view';
   import t from '#texts/present';
   import Miniature from './Miniature.svelte';
   import PresenterPane from './PresenterPane.svelte';
   import type { Preview } from './preview';
-  import { slideOf } from '#lessons/playlist';
-  import TextSlide from './TextSlide.svelte';
 
   /** The picture and the caption of the next step, or a sentence on why there is none. */
   const { preview }: { preview: Preview | string } = $props();
@@ -21,20 +18,18 @@
   {#if typeof preview === 'string'}
     <p class="body">{preview}</p>
   {:else}
-    <Miniature isSlide={'slide' in preview}>
+    {const isSlide = $derived(preview.cue.kind === 'slide')}
+    <Miniature {isSlide}>
       <div inert data-testid="next-picture">
-        {#if 'slide' in preview}
-          <TextSlide slide={slideOf(preview.slide)} tag="h2" />
-        {:else}
-          <Stage
-            moment={preview.moment}
-            {...figureWording(preview.scenarioId)}
-            {...PROJECTOR_STAGE}
-          />
-        {/if}
+        <CuePicture
+          cue={preview.cue}
+          scene={preview.scene}
+          width={PROJECTOR_STAGE.width}
+          height={isSlide ? 720 : PROJECTOR_STAGE.height}
+        />
       </div>
     </Miniature>
-    {#if 'caption' in preview}
+    {#if preview.caption !== null}
       <p class="caption" data-testid="next-sentence">
         {preview.caption}
       </p>

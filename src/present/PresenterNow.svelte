@@ -1,13 +1,12 @@
 <script lang="ts">
   import t from '#texts/present';
   import type { Presentation } from './presentation.svelte';
+  import CoverScreen from './CoverScreen.svelte';
   import Miniature from './Miniature.svelte';
   import PresenterPane from './PresenterPane.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
   import LegendButton from '#app/ui/LegendButton.svelte';
   import TalkTimeline from './TalkTimeline.svelte';
-  import { slideOf } from '#lessons/playlist';
-  import TextSlide from './TextSlide.svelte';
 
   /** What the audience currently sees. */
   const { presentation, pointing }: { presentation: Presentation; pointing: boolean } = $props();
@@ -27,14 +26,14 @@
     {navigation.question === null ? navigation.steps[navigation.at]?.name : t().question}
   {/snippet}
   {#snippet aside()}<span data-testid="room-state">{room}</span><LegendButton />{/snippet}
-  <Miniature isSlide={presentation.slide !== null}>
-    {#if presentation.slide === null}
+  <Miniature isSlide={presentation.isCovered}>
+    {#if !presentation.isCovered}
       <PresentationScreen {presentation} {pointing} onpoint={presentation.point} />
     {:else}
-      <TextSlide slide={slideOf(presentation.slide)} tag="h2" onchoose={presentation.choose} />
+      <CoverScreen {presentation} tag="h2" />
     {/if}
   </Miniature>
-  {#if presentation.slide === null}
+  {#if !presentation.isCovered}
     <TalkTimeline {presentation} />
     <p class="caption" data-testid="now-sentence">
       {navigation.question?.ask ?? presentation.sentence}

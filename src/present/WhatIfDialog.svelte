@@ -33,7 +33,7 @@
     </div>
   {/if}
   {#if step !== undefined}
-    {#await subjectOf(step, presentation.lookahead, session) then subject}
+    {#await subjectOf(step, session) then subject}
       <p>{whatIfDialog().aboutSeenLesson(subject.run.title)}</p>
       <WhatIfQuestions {presentation} run={subject.run} frame={subject.frame} {subject} />
     {:catch}

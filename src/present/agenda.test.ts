@@ -1,31 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Catalogue } from '#worker/protocol/index';
-import { plannedTimes, agendaOfPlaylist, agendaOfStops, positionText } from './agenda';
-import { stopsOf } from '#cues/stops';
+import { plannedTimes, positionText } from './agenda';
+import { talk, useTalkClock } from './testing/talk';
 
-const catalogue: Catalogue = {
-  models: [],
-  unlisted: [],
-  exercises: [],
-  runs: [],
-  chapters: [
-    {
-      title: 'One',
-      scenarios: ['a', 'b'].map((id) => ({
-        id,
-        number: id,
-        title: `Scenario ${id}`,
-        summary: '',
-        language: 'en' as const,
-        modelId: 'm',
-        steps: [
-          { label: 'start', name: 'Start', letters: 10, isAsked: false },
-          { label: 'crash', name: 'Crash', letters: 50, isAsked: true },
-        ],
-      })),
-    },
-  ],
-};
+useTalkClock();
 
 test('a step with long narration gets more time than a step with none', () => {
   const times = plannedTimes([{ letters: 0 }, { letters: 360 }, { letters: 0 }], 12);
@@ -34,46 +11,23 @@ test('a step with long narration gets more time than a step with none', () => {
   expect(plannedTimes([], 20)).toEqual([]);
 });
 
-test('the spoken text of a step is its narration and the question that it answers', () => {
-  const step = {
-    commandNumber: 0,
-    firstFrame: 0,
-    frame: 0,
-    nowMs: 0,
-    label: 'start',
-    mark: 'open' as const,
-    name: 'Start',
-    text: 'four',
-  };
-  const question = {
-    ...{ commandNumber: 1, askedAt: 0, answeredAt: 3, ask: 'Which?', choices: [], right: 0 },
-    about: { of: 'isr' as const },
-    leadUp: null,
-    corrects: null,
-  };
-  const steps = [
-    step,
-    { ...step, commandNumber: 1, firstFrame: 1, frame: 3, label: 'next', name: 'Next', text: null },
-  ];
-  expect(agendaOfStops(stopsOf({ steps, questions: [question] }))).toMatchObject([
-    { name: 'Start', letters: 4, isAsked: false },
-    { name: 'Next', letters: 6, isAsked: true },
-  ]);
-});
-
-test('a playlist says where another scenario begins; a note replaces the narration', () => {
-  const item = { modelId: 'm', scenarioId: 'a', beat: 'start', note: '' };
-  const items = [
+test('the list says where another scenario begins, and a note replaces a step’s caption and question', async () => {
+  const item = { modelId: 'kafka', scenarioId: 'leader-failover', beat: 'crash', note: '' };
+  const { navigation, session } = await talk([
     item,
-    { ...item, beat: 'crash', note: 'look here' },
-    { ...item, scenarioId: 'b', beat: 'crash' },
-    { ...item, scenarioId: 'gone' },
-  ];
-  expect(agendaOfPlaylist({ title: '', items }, catalogue)).toMatchObject([
-    { name: 'Start', begins: 'Scenario a', letters: 10, isAsked: false },
-    { name: 'Crash', begins: null, letters: 9, isAsked: true },
-    { name: 'Crash', begins: 'Scenario b', letters: 50 },
-    { name: 'start', begins: 'gone', letters: 0, isAsked: false },
+    { ...item, beat: 'elected', note: 'look here' },
+    { ...item, scenarioId: 'log-truncation', beat: 'truncated' },
+    { slide: 'section', heading: 'Again', text: 'four', note: '' },
+    item,
+  ]);
+  const { title, steps } = session.run ?? expect.unreachable();
+  const { name, text } = steps.find(({ label }) => label === 'crash') ?? expect.unreachable();
+  expect(navigation.steps).toMatchObject([
+    { name, begins: title, letters: text?.length },
+    { begins: null, letters: 9 },
+    { begins: navigation.document?.lessonOf('log-truncation')?.title },
+    { name: 'Again', begins: null, letters: 4 },
+    { name, begins: null },
   ]);
 });
 

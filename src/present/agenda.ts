@@ -1,23 +1,15 @@
-import t from '#texts/present';
-import { choiceOf, isSlide, isStep, type Playlist, type PlaylistSlide } from '#lessons/playlist';
-import type { Catalogue } from '#worker/protocol/index';
-import { charactersOf } from '#i18n/characters';
-import { scenarioOf } from '#app/run/scenario-of';
 import { shortenText } from '#app/ui/layout/text';
-import lessonEnding from '#texts/lesson-ending';
-import { TRY_LABEL } from '#input/try-position';
-import { positionOf, type Stop } from '#cues/stops';
+import { isOfRun, type Cue } from '#cues/cue';
+import { charactersOf } from '#i18n/characters';
+import { linesOf } from '#lessons/slide';
+import t from '#texts/present';
 
 /** One step of a presentation, as the presenter's list and the schedule need it. */
 export interface AgendaStep {
-  /** Unique within the presentation. */
-  readonly key: string;
   readonly name: string;
-  /** Whether a question is asked before it. */
-  readonly isAsked: boolean;
   /** Letters of what is said or asked here. */
   readonly letters: number;
-  /** Title of the scenario that begins here, in a playlist; null: it goes on, or there is only one. */
+  /** Title of the scenario that is included from here on; null if none begins here. */
   readonly begins: string | null;
 }
 
@@ -26,66 +18,40 @@ const LOOK_LETTERS = 120;
 /** The room for a slide's heading in the presenter's list. */
 const LABEL = { room: 340, font: { size: 20, bold: true, snug: true } };
 
-/** The steps of a presentation of one run. */
-export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
-  return stops
-    .filter(({ asks }) => asks === null)
-    .map((stop) => ({
-      key: String(positionOf(stop).frame),
-      name: stop.step?.name ?? t().answer,
-      isAsked: stop.answers !== null,
-      letters: charactersOf(`${stop.step?.text ?? ''}${stop.answers?.ask ?? ''}`),
-      begins: null,
-    }));
-}
-
-/** What follows those steps: a closing slide, and a Try it. */
-export function agendaOfEnding(
-  slide: PlaylistSlide | null,
-  { isWhatIf, hasTryIt }: { isWhatIf: boolean; hasTryIt: boolean },
+/** A step for each group of cues. `ownRunId` is that of the document's own run. */
+export function agendaOf(
+  cues: readonly Cue[],
+  ownRunId: string | undefined,
 ): readonly AgendaStep[] {
-  const closing = slide && {
-    ...agendaStepOfSlide(slide, 'takeaway'),
-    ...(isWhatIf && { name: t().causes }),
-  };
-  const tryIt = hasTryIt && {
-    key: TRY_LABEL,
-    name: lessonEnding().tryIt,
-    isAsked: false,
-    letters: 0,
-    begins: null,
-  };
-  return [...(closing ? [closing] : []), ...(tryIt ? [tryIt] : [])];
-}
-
-/** The steps of a playlist. A step of an unknown scenario counts as having no narration. */
-export function agendaOfPlaylist(
-  { items }: Playlist,
-  catalogue: Catalogue | null,
-): readonly AgendaStep[] {
-  return items.map((item, at) => {
-    if (isSlide(item)) return agendaStepOfSlide(item, String(at));
-    const { scenarioId, beat, note } = item;
-    const previous = items.slice(0, at).findLast((one) => isStep(one) || one.slide === 'section');
+  const groups: Cue[][] = [];
+  for (const cue of cues) (groups[cue.step] ??= []).push(cue);
+  let lastRunId = ownRunId;
+  let isIntroduced = false;
+  return groups.flatMap((group) => {
+    const last = group.at(-1);
+    if (last === undefined) return [];
+    const run = isOfRun(last) ? last.run : null;
+    const isNew = run !== null && ![ownRunId, lastRunId].includes(run.runId);
+    const begins = isNew && !isIntroduced && last.choice === null ? run.title : null;
+    lastRunId = run?.runId ?? lastRunId;
     // A section slide has already said that something new begins.
-    const goesOn =
-      previous !== undefined && (isSlide(previous) || previous.scenarioId === scenarioId);
-    const scenario = scenarioOf(catalogue, scenarioId);
-    const known = scenario?.steps.find(({ label }) => label === beat);
-    const choice = choiceOf(items, at);
+    if (last.kind !== 'slide') isIntroduced = false;
+    else isIntroduced ||= last.slide.kind === 'section';
+    const name = last.choice?.text ?? last.name;
+    const words = last.kind === 'slide' || last.notes === '' ? group.map(wordsOf).join('') : '';
+    const letters = charactersOf(words + last.notes);
     return {
-      key: String(at),
-      name: choice === null ? (known?.name ?? beat) : shortenText(choice, LABEL),
-      isAsked: known?.isAsked ?? false,
-      letters: note === '' ? (known?.letters ?? 0) : charactersOf(note),
-      begins: goesOn || choice !== null ? null : (scenario?.title ?? scenarioId),
+      name: isOfRun(last) && !last.choice ? name : shortenText(name, LABEL),
+      letters,
+      begins,
     };
   });
 }
 
-function agendaStepOfSlide({ heading, text, note }: PlaylistSlide, key: string): AgendaStep {
-  const name = shortenText(heading, LABEL);
-  return { key, name, isAsked: false, letters: charactersOf(text + note), begins: null };
+/** What a cue says. */
+export function wordsOf(cue: Cue): string {
+  if (cue.kind === 'slide') return linesOf(cue.slide.blocks).join('\n');
+  return cue.kind === 'question' ? cue.question.ask : (cue.text ?? '');
 }
 
 /** How long a step takes, in letters. */

@@ -1,8 +1,8 @@
-import type { PlaylistPosition } from '#lessons/playlist';
 import {
   newPresentation,
   readPresentation,
-  saveWithPictures,
+  savePresentation,
+  type DocumentStart,
   type SavedPresentation,
 } from './saved-presentation';
 
@@ -11,14 +11,13 @@ export class PresentationMode {
   active = $state(false);
   /** Whether the view must wait, because what it begins with is still being loaded. */
   isLoading = $state(false);
-  /** Called when a newer version of the served lesson has replaced the run. The audience view sets it. */
   onreplaced: (() => void) | null = null;
   private next: SavedPresentation | null = null;
 
-  /** Presents a playlist, or the open run if there is none. */
-  start(playlist: PlaylistPosition | null = null): void {
-    this.next = newPresentation(playlist);
-    saveWithPictures(this.next);
+  /** Presents a document from one of its steps, or else the open run. */
+  start(opening: DocumentStart | null = null): void {
+    this.next = newPresentation(opening);
+    savePresentation(this.next);
     this.active = true;
   }
 
@@ -26,7 +25,8 @@ export class PresentationMode {
   async resume(opened?: Promise<void>): Promise<void> {
     this.active = this.isLoading = true;
     try {
-      [this.next] = await Promise.all([readPresentation(), opened]);
+      this.next = readPresentation();
+      await opened;
     } finally {
       this.isLoading = false;
     }

@@ -1,141 +1,82 @@
-import {
-  choiceOf,
-  decisionOf,
-  isSlide,
-  isStep,
-  type Decision,
-  type Playlist,
-  type PlaylistItem,
-  type PlaylistPosition,
-  type PlaylistSlide,
-  type PlaylistStep,
-} from '#lessons/playlist';
-import { TRY_LABEL, tryLabel } from '#input/try-position';
-import type { FrameIndex } from '#core/ids';
-import { reachedStep } from '#engine/reached-step';
-import type { QuestionInfo } from '#worker/protocol/index';
-import { isOwn, tryItOf } from '#worker/protocol/run-kind';
-import { firstSentence } from '#i18n/words';
-import { withUnitsJoined } from '#app/drawing/layout';
-import { scenarioOf } from '#app/run/scenario-of';
-import { agendaOfEnding, agendaOfPlaylist, agendaOfStops, type AgendaStep } from './agenda';
+import { minBy } from 'es-toolkit';
+import { untrack } from 'svelte';
+import type { RunContext } from '#app/run/context';
 import { JUST_STARTED } from '#app/run/pacing';
 import { clamp } from '#app/ui/layout/geometry';
-import type { Lookahead, StepReference } from './lookahead';
-import type { Movement } from './movement.svelte';
-import {
-  itemFrom,
-  itemOf,
-  shows,
-  startOf,
-  stopsOfItem,
-  stretchOf,
-  type Stretch,
-} from './talk-order';
-import { tryStopFrom, type TryStop } from '#cues/try-stops';
-import type { PresentationState } from './window-messages';
-import { stopFrom, stopsOf, type Stop, type PresentationPosition } from '#cues/stops';
-import t from '#texts/present';
-import type { RunContext } from '#app/run/context';
 import type { Toast } from '#app/ui/toast.svelte.ts';
+import { isOfRun, isVote, type Cue, type TryCue } from '#cues/cue';
+import { Cursor } from '#cues/cursor.svelte.ts';
+import { CuedDocument, type CueSubject } from '#cues/document.svelte.ts';
+import { Inset } from '#cues/inset.svelte.ts';
+import { Movement } from '#cues/movement.svelte.ts';
+import type { Language } from '#i18n/languages';
+import { chosen } from '#i18n/texts';
+import { paragraph } from '#i18n/words';
+import t from '#texts/present';
+import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
+import { tryItOf } from '#worker/protocol/run-kind';
+import { agendaOf, type AgendaStep } from './agenda';
+import type { DocumentStart } from './saved-presentation';
+import { stretchOf, type Stretch } from './stretch';
+import { Turns } from './turns.svelte';
+import type { PresentationState } from './window-messages';
 
-/** What comes after the current step: a slide, a frame of the open run, or a step of another. */
-export type UpcomingStep = { readonly name: string } & (
-  | { readonly slide: PlaylistSlide }
-  | { readonly frame: FrameIndex }
-  | StepReference
-);
+type Context = Pick<RunContext, 'simulator' | 'session' | 'player' | 'discovery'>;
+type NavigatorState = Pick<PresentationState, 'subject' | 'cursor' | 'asked'>;
 
-/** How an item is reached: by playing to its first stop, or by a jump to its question or its step. */
-type Arrival = 'play' | 'question' | 'step';
+interface Presented {
+  readonly subject: CueSubject;
+  readonly document: CuedDocument;
+  /** The interface's language when the document was opened. */
+  readonly language: Language;
+}
 
-/** The position in a presentation, which moves through the steps of one run or the items of a playlist. */
+/** Puts the cue at a presentation's cursor on screen. A step plays on the page's own stage, which any other cue covers. */
 export class PresentationNavigator {
-  asking = $state(false);
-  /** The run whose takeaway is asked for; a URL can open another one meanwhile. */
-  private concluded = $state<string | null>(null);
-  private guessing = $state<string | null>(null);
-  private position = $state.raw<PlaylistPosition | null>(null);
-  /** A what-if is presented like a run by itself, while the playlist waits. */
-  private readonly following: PlaylistPosition | null = $derived.by(() =>
-    this.context.session.run?.kind === 'whatIf' ? null : this.position,
-  );
+  readonly turns = new Turns();
+  readonly movement: Movement;
+  /** The slide or the comparison that covers the stage. It stays until the run behind it is on screen. */
+  readonly inset: Inset;
+  private presented = $state.raw<Presented | null>(null);
+  /** The talk stays open while a what-if is presented. */
+  private parked: Presented | null = null;
   private asked = $state.raw<readonly string[]>([]);
-  /** Runs that are being opened: what is pressed meanwhile comes after them. */
-  private opening = 0;
-  private readonly waiting: (() => void)[] = [];
+  /** The run whose document was loaded last. If that failed, it is not tried again. */
+  private adopted: RunInfo | null = null;
+  private hasEnded = false;
 
-  /** The last frame whose transition is complete, so that no question or answer appears ahead of the picture. */
-  private readonly reached = $derived.by(() => Math.floor(this.context.session.position));
-  /** On the way to a step, the step's number and the presenter's window go with its caption. */
-  private readonly captioned = $derived.by(() =>
-    Math.max(this.reached, this.context.caption.step?.frame ?? 0),
-  );
-  /** The question currently on screen. */
-  readonly question: QuestionInfo | null = $derived.by(() => {
-    const { run } = this.context.session;
-    if (!this.asking || this.context.player.playing) return null;
-    return run?.questions.find(({ askedAt }) => askedAt === this.reached) ?? null;
-  });
-  /** Whether a Try it waits at its first frame, without its result. Moving its slider opens another run, which ends that. */
-  readonly isGuessing: boolean = $derived.by(
-    () => this.guessing === this.context.session.run?.runId && this.context.session.position === 0,
-  );
-  /** The decision whose slide or consequence is on screen. */
-  readonly decision: Decision | null = $derived.by(
-    () => this.following && decisionOf(this.following.playlist.items, this.following.item),
-  );
-  /** The choice whose consequence is on screen. */
-  readonly choice: string | null = $derived.by(
-    () => this.following && choiceOf(this.following.playlist.items, this.following.item),
-  );
-  readonly place: PresentationPosition = $derived.by(() => ({
-    frame: this.reached,
-    asking: this.question !== null,
-  }));
-  private readonly item: PlaylistItem | null = $derived.by(() => itemOf(this.following));
-  /** The slide that follows the last step of a lesson or a what-if. A playlist has its own summary instead. */
-  private readonly takeaway: PlaylistSlide | null = $derived.by(() => {
-    const { run } = this.context.session;
-    if (run?.kind === 'whatIf') {
-      const { outcome, causes } = run.whatIf;
-      const heading = withUnitsJoined(firstSentence(outcome));
-      return { slide: 'summary', heading, text: withUnitsJoined(causes.join('\n')), note: '' };
-    }
-    if (this.following !== null || run === null || isOwn(run) || run.conclusion === null)
-      return null;
-    return { slide: 'summary', heading: t().takeaway, text: run.conclusion.takeaway, note: '' };
-  });
-  /** A lesson's Try it comes last, so that it is on screen for the audience's questions. */
-  private readonly endsWithTryIt: boolean = $derived.by(() => {
-    const { run } = this.context.session;
-    return run?.kind === 'scenario' && run.hasTryIt;
-  });
-  /** The slide that takes the place of the stage. */
-  readonly slide: PlaylistSlide | null = $derived.by(() => {
-    const { run, lastFrame } = this.context.session;
-    const { item, decision } = this;
-    if (item !== null) {
-      // A decision stays until its consequence is open, so that no choice appears with another's outcome.
-      const shown =
-        decision && isStep(item) && !shows(run, item) ? this.playlist?.items[decision.at] : item;
-      return shown !== undefined && isSlide(shown) ? shown : null;
-    }
-    if (this.concluded === null) return null;
-    return this.concluded === run?.runId && this.reached === lastFrame ? this.takeaway : null;
-  });
-  /** Where the presentation stands still: in the open run, or on the way to this item of the playlist. */
-  readonly stops: readonly Stop[] = $derived.by(() => {
-    const { run, catalogue } = this.context.session;
-    return this.following === null ? stopsOf(run) : stopsOfItem(this.following, run, catalogue);
-  });
-  private readonly ownStops: readonly Stop[] = $derived.by(() =>
-    this.stops.filter(({ asks }) => asks === null),
-  );
+  readonly document: CuedDocument | undefined = $derived(this.presented?.document);
+  readonly cues: readonly Cue[] = $derived(this.document?.cues ?? []);
+  readonly cursor = new Cursor(() => this.cues);
+  readonly cue: Cue | undefined = $derived(this.cursor.cue);
+  /** The whole presentation, in its order. */
+  readonly steps: readonly AgendaStep[] = $derived(agendaOf(this.cues, this.document?.run?.runId));
+  /** The index of the current step. */
+  readonly at: number = $derived(this.cue?.step ?? 0);
   /** The part of the open run that the timeline shows. */
   readonly stretch: Stretch = $derived.by(() => {
-    const { run, catalogue } = this.context.session;
-    return stretchOf(this.following, run, catalogue);
+    const { run, lastFrame } = this.context.session;
+    const stretch = stretchOf(this.cues, this.cue);
+    const isOpen = stretch !== null && stretch.cues[0]?.run.runId === run?.runId;
+    return isOpen ? stretch : { cues: [], range: { first: 0, last: lastFrame } };
+  });
+  /** Whether a question is on screen, or is being played to. */
+  readonly asking: boolean = $derived.by(
+    () =>
+      this.cue?.kind === 'question' && Math.floor(this.context.session.position) <= this.cue.frame,
+  );
+  /** The question on screen. It waits until its frame is complete. */
+  readonly question: QuestionInfo | null = $derived.by(() => {
+    const { session, player } = this.context;
+    const { cue } = this;
+    if (cue?.kind !== 'question' || player.playing) return null;
+    const isThere = session.run?.runId === cue.run.runId && session.position === cue.frame;
+    return isThere ? cue.question : null;
+  });
+  /** Whether a Try it waits at its first frame, without its result. Moving its slider opens another run, which ends that. */
+  readonly isGuessing: boolean = $derived.by(() => {
+    const { run, position } = this.context.session;
+    return this.cue?.kind === 'guess' && this.cue.run.runId === run?.runId && position === 0;
   });
   /** The last frame that gives no answer away: that of the next question which the audience has yet to answer. */
   readonly told: number = $derived.by(() => {
@@ -145,364 +86,320 @@ export class PresentationNavigator {
     const open = questions.find((one) => one.askedAt >= target && !this.hasSeen(one));
     return open?.askedAt ?? Infinity;
   });
-  /** The stop that one press leads to; null: none in this run. */
-  readonly next: Stop | null = $derived.by(() =>
-    stopFrom(this.stops, { ...this.place, frame: this.captioned }, 1),
-  );
-  /** The whole presentation, in its order. */
-  readonly steps: readonly AgendaStep[] = $derived.by(() => {
-    const { run, catalogue } = this.context.session;
-    if (this.following !== null) return agendaOfPlaylist(this.following.playlist, catalogue);
-    const ending = { isWhatIf: run?.kind === 'whatIf', hasTryIt: this.endsWithTryIt };
-    return [...agendaOfStops(this.stops), ...agendaOfEnding(this.takeaway, ending)];
-  });
-  /** The index of the current step. */
-  readonly at: number = $derived.by(() => {
-    if (this.following !== null) return this.following.item;
-    if (this.slide !== null) return this.ownStops.length;
-    return reachedStep(this.ownStops, this.captioned) ?? 0;
-  });
-  /** The step whose question is on screen or is being played to, or null. */
-  readonly askedFor: number | null = $derived.by(() => {
-    if (this.following !== null) return this.asking ? this.at : null;
-    return this.question === null ? null : this.at + 1;
-  });
-  /** The next step; null after the last one. */
-  readonly nextStep: UpcomingStep | null = $derived.by(() => {
-    const { run } = this.context.session;
-    if (this.isGuessing) return { name: t().tryResult, frame: tryItOf(run)?.frame ?? 0 };
-    if (this.choice !== null && this.next?.step)
-      return { name: this.next.step.name, frame: this.next.frame };
-    const at =
-      this.askedFor ?? (this.following === null ? this.at + 1 : itemFrom(this.following, 1));
-    const { name, key } = this.steps[at] ?? {};
-    if (name === undefined) return null;
-    if (key === TRY_LABEL && this.endsWithTryIt)
-      return { name, scenarioId: run?.scenarioId ?? '', beat: key };
-    const stop = this.following === null ? this.ownStops[at] : undefined;
-    if (stop !== undefined) return { name, frame: stop.frame };
-    const item = this.following?.playlist.items[at] ?? this.takeaway;
-    if (item === null) return null;
-    return isSlide(item) ? { name, slide: item } : { name, ...item };
-  });
-  /** The steps whose runs should be ready: those of this scenario and of the next. */
-  readonly stepsAhead: readonly StepReference[] = $derived.by(() => {
-    const { run } = this.context.session;
-    if (this.position === null)
-      return run !== null && !isOwn(run) && run.hasTryIt
-        ? [{ scenarioId: run.scenarioId ?? '', beat: TRY_LABEL }]
-        : [];
-    const steps = this.position.playlist.items.slice(this.position.item).filter(isStep);
-    const here = steps[0]?.scenarioId;
-    const next = steps.find(({ scenarioId }) => scenarioId !== here);
-    return [...steps.filter(({ scenarioId }) => scenarioId === here), ...(next ? [next] : [])];
-  });
-  /** The note of the playlist at this item; empty where it has none. */
-  readonly note: string = $derived.by(() => this.item?.note ?? '');
   /** The question that this step answers, if the audience has seen it. Like the caption, it shows on the way there. */
   readonly answered: QuestionInfo | null = $derived.by(() => {
     const { run, position } = this.context.session;
-    const found =
-      run?.questions.find(
-        ({ askedAt, answeredAt }) => askedAt < position && position <= answeredAt,
-      ) ?? null;
-    return found !== null && this.hasSeen(found) && !this.asking ? found : null;
+    const found = run?.questions.find(
+      ({ askedAt, answeredAt }) => askedAt < position && position <= answeredAt,
+    );
+    return found !== undefined && this.hasSeen(found) && !this.asking ? found : null;
   });
 
   constructor(
-    private readonly context: Pick<RunContext, 'session' | 'player' | 'caption'>,
+    private readonly context: Context,
     private readonly toast: Toast,
-    private readonly lookahead: Lookahead,
-    private readonly movement: Movement,
-    playlist: PlaylistPosition | null,
   ) {
-    this.position = playlist;
-  }
-
-  get playlist(): Playlist | null {
-    return this.following?.playlist ?? null;
-  }
-
-  /** Whether a run is being opened; what is shown is not yet what was asked for. */
-  get isOpening(): boolean {
-    return this.opening > 0;
+    this.movement = new Movement(context, () => this.stretch.cues);
+    this.inset = new Inset(context);
   }
 
   /** Identifies the decision, question or Try it that waits for the audience; null if none does. */
   get openVote(): string | null {
-    if (this.asking) return `${this.at} ${this.movement.target}`;
-    if (this.isGuessing) return `${this.at} ${this.guessing ?? ''}`;
-    return this.decision?.at === this.at ? String(this.at) : null;
+    return isVote(this.cue) ? (this.cue?.key ?? null) : null;
   }
 
   /** Whether the audience has seen a question. */
   hasSeen(question: QuestionInfo): boolean {
-    return this.asked.includes(this.keyOf(question));
+    return this.asked.includes(keyOf(this.context.session.run, question));
   }
 
-  /** Opens the item of a playlist with which the presentation begins. */
-  begin(position: PlaylistPosition): void {
-    this.position = position;
-    this.toItem(position.item, 'play', { isChosen: position.isChosen === true });
-  }
-
-  /** One stop on or back, at once: the frames may still be on their way when the next press comes. */
-  go(direction: -1 | 1): void {
-    const { session } = this.context;
-    if (direction === 1 && this.slide === null && this.movement.isPaused) {
-      this.movement.resume();
-      return;
-    }
-    // A question appears only at rest, and an early press must not skip it.
-    if (direction === 1 && this.asking && this.context.player.playing) {
-      this.movement.hurry();
-      return;
-    }
-    if (direction === 1 && this.slide === null && this.isGuessing) {
-      this.guessing = null;
-      this.movement.playTo(tryItOf(session.run)?.frame ?? 0);
-      return;
-    }
-    if (this.slide !== null || session.run?.kind !== 'tryIt') {
-      this.goByStep(direction);
-      return;
-    }
-    const scenarioId = session.run.scenarioId ?? '';
-    void this.hold(async () => {
-      const stop = await this.tryStopFrom(direction);
-      if (stop === null) this.goByStep(direction);
-      else if (direction === 1) await this.openForGuess(scenarioId, tryLabel(stop));
-      else await session.open({ type: 'openScenario', scenarioId, at: tryLabel(stop) });
+  /** Opens a document at one of its steps, or without one presents the open run from its playhead. */
+  begin(start: DocumentStart | null): Promise<void> {
+    return this.turns.hold(async () => {
+      if (start === null) return this.adoptOpenRun();
+      if (!(await this.load({ scenarioId: start.scenarioId }))) return;
+      const frame = this.document?.run?.steps[start.step]?.frame ?? 0;
+      const cue = this.cues.find(({ anchor }) => anchor >= frame) ?? this.cues.at(-1);
+      if (cue !== undefined) await this.show(cue, { plays: true, isNext: false });
     });
   }
 
-  /** Where a press moves the Try it on screen; null if it leaves it, or there is none. */
-  async tryStopFrom(direction: -1 | 1): Promise<TryStop | null> {
-    const { run } = this.context.session;
-    const [tryIt, scenarioId] = [tryItOf(run), run?.scenarioId];
-    if (!tryIt || !scenarioId || this.slide !== null) return null;
-    if (direction === 1 && this.isGuessing) return null;
-    return tryStopFrom(
-      await this.lookahead.tryStopsOf(scenarioId).catch(() => []),
-      tryIt,
-      direction,
-    );
+  end(): void {
+    this.hasEnded = true;
+    this.inset.clear();
+    for (const each of [this.presented, this.parked]) void each?.document.close();
   }
 
-  /** Whether a press leads out of the open run and its closing slide. */
-  leavesRun(direction: -1 | 1): boolean {
-    return direction === 1 ? this.isConcluded : !this.isConcluded && this.stopFrom(-1) === null;
+  /** One cue on or back, at once: the frames may still be on their way when the next press comes. */
+  go(direction: -1 | 1): void {
+    const { cue, movement } = this;
+    const { playing } = this.context.player;
+    if (direction === 1 && movement.isPaused && this.inset.shown === null) movement.resume();
+    // A question appears only at rest, and an early press must not skip it.
+    else if (direction === 1 && this.asking && playing) movement.hurry();
+    else if (direction === -1 && isOfRun(cue) && movement.target > cue.frame) this.jumpTo(cue);
+    else if (cue?.kind === 'result' && cue.charted === null) {
+      void this.turns.hold(async () => {
+        await this.context.session.busyWith(async () => this.document?.loadCases(cue));
+        this.followSlider();
+        this.goOn(direction);
+      });
+    } else this.goOn(direction);
   }
 
-  /** Whether the closing slide is asked for, although its frame may not have arrived yet. */
-  private get isConcluded(): boolean {
-    const { run, wanted, lastFrame } = this.context.session;
-    return this.concluded === run?.runId && wanted === lastFrame;
-  }
-
-  private goByStep(direction: -1 | 1): void {
-    if (this.following === null && this.isConcluded) {
-      if (direction === -1) this.concluded = null;
-      else this.openTryIt();
-      return;
-    }
-    const stop = this.stopFrom(direction);
-    const arrival = direction === 1 ? 'play' : 'step';
-    if (stop !== null) this.goTo(stop, arrival);
-    else if (this.following !== null)
-      this.toItem(itemFrom(this.following, direction), arrival, { isNext: true });
-    else if (direction === 1) this.conclude();
-    else this.leaveTryIt();
-  }
-
-  /** The stop that lies so, seen from the place that was asked for last; null: none in this run. */
-  private stopFrom(direction: -1 | 1): Stop | null {
-    const from = { frame: this.movement.target, asking: this.asking };
-    return stopFrom(this.stops, from, direction);
-  }
-
-  private goTo(stop: Stop, arrival: Arrival): void {
-    this.asking = stop.asks !== null;
-    this.concluded = null;
-    if (stop.asks !== null && !this.hasSeen(stop.asks)) {
-      this.asked = [...this.asked, this.keyOf(stop.asks)];
-    }
-    if (arrival === 'play') this.movement.playTo(stop.frame, { asks: this.asking });
-    else this.movement.jumpTo(stop.frame);
+  /** Whether a press leads out of the document. */
+  isAtEnd(direction: -1 | 1): boolean {
+    return this.cursor.towards(direction) === undefined;
   }
 
   /** Plays the consequence of a choice, which counts from 0. */
   choose(choice: number): void {
-    const { decision } = this;
-    if (decision?.choices[choice] !== undefined)
-      this.toItem(decision.at + 1 + choice, 'play', { isChosen: true });
+    const cue = this.cursor.consequenceOf(choice);
+    if (cue !== undefined) this.open(cue, { plays: true, isNext: false, isChosen: true });
   }
 
   /** Goes to a step, or to the question before it. */
   jump(at: number, to: 'step' | 'question' = 'step'): void {
-    if (this.following !== null) this.toItem(at, to);
-    else this.jumpInRun(at, to);
+    const cues = this.cues.filter(({ step }) => step === at);
+    const [first] = cues;
+    const cue = to === 'question' || first?.kind === 'guess' ? first : cues.at(-1);
+    if (cue !== undefined) this.jumpTo(cue);
   }
 
   /** Goes to a position of the stretch, but never past a question. One that is being asked keeps the playhead in the movement to it. */
   seek(wanted: number): void {
-    const { following, stretch, movement } = this;
-    const min = this.asking ? movement.span.from + JUST_STARTED : stretch.range.first;
+    const { stretch, movement, asking } = this;
+    const min = asking ? movement.span.from + JUST_STARTED : stretch.range.first;
     const position = Math.min(this.told, clamp(wanted, { min, max: stretch.range.last }));
-    const item = stretch.items.find(({ frame }) => frame >= position)?.item;
-    if (following !== null && item !== undefined && !this.asking)
-      this.position = { ...following, item };
+    const cue = stretch.cues.find(({ frame }) => frame >= position);
+    if (cue !== undefined && !asking) this.cursor.moveTo(cue);
     movement.scrubTo(position);
   }
 
-  /** Does something at once, or after the run that is being opened and what waits for it already. */
-  inTurn(move: () => void): void {
-    if (this.isOpening) this.waiting.push(move);
-    else move();
-  }
-
-  private jumpInRun(at: number, to: 'step' | 'question'): void {
-    const stop = this.ownStops[at];
-    if (at > this.ownStops.length) this.openTryIt();
-    else if (stop === undefined) this.conclude();
-    const asks = this.stops.find((one) => one.asks !== null && one.asks === stop?.answers);
-    const wanted = to === 'question' ? asks : stop;
-    if (wanted !== undefined) this.goTo(wanted, to);
-  }
-
-  private conclude(): void {
-    if (this.takeaway === null) {
-      // Nothing follows the last step, so a further press only completes its movement.
-      if (this.context.player.playing) this.movement.jumpTo(this.movement.target);
-      this.openTryIt();
-      return;
-    }
-    this.asking = false;
-    this.concluded = this.context.session.run?.runId ?? null;
-    this.context.player.end('end');
-  }
-
-  private openTryIt(): void {
-    if (!this.endsWithTryIt) return;
-    void this.hold(() => this.openForGuess(this.context.session.run?.scenarioId ?? '', TRY_LABEL));
-  }
-
-  private async openForGuess(scenarioId: string, label: string): Promise<boolean> {
-    const { session } = this.context;
-    const run = await this.lookahead.runOf({ scenarioId, beat: label }).catch(() => null);
-    // A lesson without a Try it can have an ordinary step with that label.
-    if (run?.kind !== 'tryIt') return session.open({ type: 'openScenario', scenarioId, at: label });
-    this.guessing = run.runId;
-    return session.open({ type: 'openRun', runId: run.runId, frame: 0 });
-  }
-
-  private leaveTryIt(): void {
-    const { session } = this.context;
-    const [tryIt, scenarioId] = [tryItOf(session.run), session.run?.scenarioId];
-    if (!scenarioId || !tryIt) return;
-    void this.hold(async () => {
-      await session.open({ type: 'openScenario', scenarioId, at: tryIt.lastStep });
-      if (tryIt.hasConclusion) this.conclude();
-    });
-  }
-
-  /** What the other window has to know of this. */
-  state(): Pick<PresentationState, 'asking' | 'asked' | 'following' | 'concluded' | 'guessing'> {
-    const { asking, asked, position: following, concluded, guessing } = this;
-    return { asking, asked, following, concluded, guessing };
-  }
-
-  /** Takes over what the other window shows; the run comes from elsewhere. */
-  follow({
-    asking,
-    asked,
-    following,
-    concluded,
-    guessing,
-  }: ReturnType<PresentationNavigator['state']>): void {
-    this.asking = asking;
-    this.asked = asked;
-    this.concluded = concluded;
-    this.guessing = guessing;
-    this.position = following;
-  }
-
-  /** `isNext`: a press leads there from the current item. */
-  private toItem(at: number, arrival: Arrival, { isNext = false, isChosen = false } = {}): void {
-    if (this.following === null) return;
-    const { playlist } = this.following;
-    const next = { playlist, item: at, ...(isChosen && { isChosen }) };
-    const item = itemOf(next);
-    if (item === null) return;
-    const { run, catalogue } = this.context.session;
-    const goesOn = isNext && this.slide === null && this.choice === null;
-    this.position = next;
-    this.asking = false;
-    this.guessing = null;
-    if (isSlide(item)) {
-      this.prepare(next);
-      return;
-    }
-    const arrive = (): void => {
-      const stop = arrival === 'step' ? this.stops.at(-1) : this.stops[0];
-      if (stop !== undefined && this.item === item) this.goTo(stop, arrival);
+  /** Moves the cursor to what something else has put on screen, such as a URL, a command, a slider or a what-if. */
+  readonly followScreen = (): void => {
+    const { run } = this.context.session;
+    const { document, cue } = this;
+    if (this.turns.isHeld || run === null) return;
+    const adopt = (): void => {
+      if (run !== this.adopted) void this.turns.hold(() => this.adoptOpenRun());
     };
-    if (item.beat === TRY_LABEL && (arrival === 'play' || !isNext))
-      void this.open(() => this.openForGuess(item.scenarioId, item.beat));
-    else if (goesOn && shows(run, item)) arrive();
-    else {
-      const label = arrival === 'step' ? item.beat : startOf(next, item, catalogue);
-      this.show({ ...item, beat: label }, arrive);
-    }
-  }
-
-  /**
-   * Behind a slide, goes to where the next step starts.
-   * After the last step it goes to that lesson's first.
-   */
-  private prepare(position: PlaylistPosition): void {
-    const { catalogue } = this.context.session;
-    const { items } = position.playlist;
-    const next = items.slice(position.item).find(isStep);
-    const step = next ?? items.findLast(isStep);
-    if (step === undefined) return;
-    const first = scenarioOf(catalogue, step.scenarioId)?.steps[0]?.label ?? step.beat;
-    // A Try it would open at its result.
-    const label = next && next.beat !== TRY_LABEL ? startOf(position, next, catalogue) : first;
-    this.show({ ...step, beat: label });
-  }
-
-  /** Jumps to a step. `onshown` is called before that step is painted. */
-  private show(step: PlaylistStep, onshown = (): void => undefined): void {
-    const { session } = this.context;
-    const { scenarioId, beat: at } = step;
-    if (shows(session.run, step)) {
-      this.movement.jumpTo(session.run?.steps.find(({ label }) => label === at)?.frame ?? 0);
-      onshown();
+    if (document === undefined) {
+      adopt();
       return;
     }
-    void this.open(() => session.open({ type: 'openScenario', scenarioId, at }, { onshown }));
-  }
-
-  /** Runs something that opens a run; what is pressed meanwhile comes after it. */
-  async hold(action: () => Promise<unknown>): Promise<void> {
-    this.opening += 1;
-    try {
-      await action();
-    } finally {
-      this.opening -= 1;
-      while (!this.isOpening && this.waiting.length > 0) this.waiting.shift()?.();
+    const isOwnRun = run.runId === document.run?.runId;
+    if (this.presented?.language !== chosen().language) {
+      void this.turns.hold(() => this.translate());
+      return;
     }
+    if (isOwnRun && run.kind !== 'scenario' && run !== document.run) document.update(run);
+    const { target } = this.movement;
+    const place = cue && this.placeOf(cue);
+    if (place?.run.runId === run.runId && place.frame === target) return;
+    if (isOwnRun) this.settleAt(this.cursor.reachedAt(target));
+    else if (isOfRun(cue) && cue.run.runId === run.runId)
+      this.settleAt(this.stretch.cues.findLast(({ frame }) => frame <= target));
+    else if (!this.followSlider()) adopt();
+  };
+
+  /** While the picture rests, the worker finds the cases of the next Try it. */
+  prepareAhead(): void {
+    const { cues, at } = this;
+    const next = cues.find((cue): cue is TryCue & Cue => cue.kind === 'guess' && cue.step >= at);
+    if (next !== undefined) untrack(() => this.document?.loadCases(next).catch(() => undefined));
   }
 
-  private open(opening: () => Promise<boolean>): Promise<void> {
-    return this.hold(async () => {
-      if (!(await opening()) && this.item !== null && isStep(this.item))
-        this.toast.show(this.context.session.failure?.reason ?? t().openFailed);
+  /** What the other window has to know of this; null while there is no document. */
+  state(): NavigatorState | null {
+    const { presented, asked } = this;
+    return presented && { subject: presented.subject, cursor: this.cursor.state, asked };
+  }
+
+  /** Loads the other window's document. The returned function then takes over its cursor, once its run is on screen. */
+  async follow(state: NavigatorState, { plays }: { plays: boolean }): Promise<() => void> {
+    const { subject, cursor, asked } = state;
+    const isOpen = JSON.stringify(subject) === JSON.stringify(this.presented?.subject);
+    const document = isOpen ? this.document : await this.documentOf(subject);
+    if (document?.cues.some(({ key }) => key === cursor.key) === false)
+      await this.context.session.busyWith(() => document.loadAllCases());
+    return () => {
+      const isNew = !isOpen || cursor.key !== this.cursor.state.key;
+      if (document !== undefined && !isOpen) this.present(subject, document);
+      this.asked = asked;
+      this.cursor.state = cursor;
+      if (isNew) this.cover({ plays });
+    };
+  }
+
+  private goOn(direction: -1 | 1): void {
+    const cue = this.cursor.towards(direction);
+    if (cue !== undefined) this.open(cue, { plays: direction === 1, isNext: true });
+    // Nothing follows the last cue, so a further press only completes its movement.
+    else if (direction === 1 && this.cue && (this.context.player.playing || this.inset.playing))
+      this.jumpTo(this.cue);
+  }
+
+  private jumpTo(cue: Cue): void {
+    this.open(cue, { plays: false, isNext: false });
+  }
+
+  private open(cue: Cue, how: Arrival): void {
+    const shown = this.show(cue, how);
+    if (shown !== undefined) void this.turns.hold(() => shown);
+  }
+
+  /** Returns a promise only if it has to open another run. */
+  private show(cue: Cue, { plays, isNext, ...choice }: Arrival): Promise<void> | undefined {
+    const { session, player } = this.context;
+    const place = this.placeOf(cue);
+    if (place === undefined) return undefined;
+    const { run, frame } = place;
+    const moves = plays && 'run' in cue;
+    // Only the next cue of the run on screen goes on from wherever the playhead is.
+    const goesOn =
+      isNext && this.inset.shown === null && this.cue?.choice?.index === cue.choice?.index;
+    const start = moves ? cue.from : frame;
+    this.cursor.moveTo(cue, choice);
+    if (cue.kind === 'question') this.markAsked(cue.run, cue.question);
+    if (!('run' in cue)) this.cover({ plays });
+    const arrive = (): void => {
+      if ('run' in cue) this.cover({ plays });
+      if (moves) this.movement.playTo(frame);
+    };
+    if (session.run?.runId === run.runId) {
+      if (!moves || !goesOn) this.movement.jumpTo(start);
+      arrive();
+      return undefined;
+    }
+    player.stop();
+    const request = { type: 'openRun', runId: run.runId, frame: start, ignoresSize: true } as const;
+    return session.open(request, { onshown: arrive }).then((isOpen) => {
+      if (!isOpen) this.toast.show(session.failure?.reason ?? t().openFailed);
     });
   }
 
-  private keyOf({ commandNumber }: QuestionInfo): string {
-    return `${this.context.session.run?.runId ?? ''} ${commandNumber}`;
+  /** Shows or removes what covers the stage at the cursor's cue. */
+  cover({ plays }: { plays: boolean }): void {
+    const { cue, document } = this;
+    if (cue !== undefined && document !== undefined && !('run' in cue))
+      this.inset.show(document.session, cue, { plays });
+    else this.inset.clear();
+    if (cue?.kind !== 'guess' && cue?.kind !== 'result') return;
+    // After a reload or a jump, the chart still has the earlier cases.
+    const cases = this.cues
+      .slice(0, this.cues.indexOf(cue) + 1)
+      .flatMap((each) => (each.kind === 'guess' && each.step === cue.step ? each.run.tryIt : []));
+    this.context.discovery.retrace(cases);
   }
+
+  /** Where the page's playhead rests at a cue. Behind a slide, that is the slide's own frame, which its URL names. */
+  private placeOf(cue: Cue): { run: RunInfo; frame: number } | undefined {
+    if ('run' in cue) return cue;
+    const run = this.document?.run;
+    return run ? { run, frame: Math.min(cue.anchor, run.frames - 1) } : undefined;
+  }
+
+  private settleAt(cue: Cue | undefined): void {
+    if (cue === undefined) return;
+    // The steps that a document includes are in another run, which must be opened.
+    if ('run' in cue && cue.run.runId !== this.context.session.run?.runId) this.jumpTo(cue);
+    else if (cue.key !== this.cursor.state.key) {
+      this.cursor.moveTo(cue);
+      this.cover({ plays: false });
+    }
+  }
+
+  /** Moves to the case that is nearest to the slider. Returns false unless a Try it of the document is on screen. */
+  private followSlider(): boolean {
+    const { run } = this.context.session;
+    const shown = tryItOf(run);
+    if (shown === null) return false;
+    const results = this.cues.filter(
+      (cue): cue is TryCue & Cue => cue.kind === 'result' && cue.run.scenarioId === run?.scenarioId,
+    );
+    const step = (results.find((cue) => cue.step === this.at) ?? results[0])?.step;
+    const distanceOf = ({ run: { tryIt } }: TryCue): number =>
+      Math.abs(tryIt.value - shown.value) + (tryIt.option === shown.option ? 0 : 1e12);
+    const nearest = minBy(
+      results.filter((cue) => cue.step === step),
+      distanceOf,
+    );
+    if (nearest === undefined) return false;
+    this.cursor.moveTo(nearest);
+    this.inset.clear();
+    return true;
+  }
+
+  /** A ready-made talk is another document in each language, with the same cues. */
+  private async translate(): Promise<void> {
+    const { presented } = this;
+    if (presented === null) return;
+    if (await this.load(presented.subject)) this.cover({ plays: false });
+    else this.presented = { ...presented, language: chosen().language };
+  }
+
+  private async adoptOpenRun(): Promise<void> {
+    const { run } = this.context.session;
+    if (run === null) return;
+    this.adopted = run;
+    const { kind, scenarioId, runId } = run;
+    const isScenario = (kind === 'scenario' || kind === 'tryIt') && scenarioId !== null;
+    if (!(await this.load(isScenario ? { scenarioId } : { runId }))) return;
+    this.inset.clear();
+    this.cursor.state = { key: null, isChosen: false };
+    if (kind === 'tryIt') this.followSlider();
+    else if (this.document !== undefined && this.context.session.run?.runId === runId) {
+      // An earlier release may have stored the scenario's run under another id.
+      this.document.update(this.context.session.run);
+      this.settleAt(this.cursor.reachedAt(this.movement.target));
+    }
+  }
+
+  private async load(subject: CueSubject): Promise<boolean> {
+    const document = await this.documentOf(subject);
+    if (document === undefined) return false;
+    this.present(subject, document);
+    if (document.problems.length > 0) this.toast.show(paragraph(document.problems));
+    return true;
+  }
+
+  private async documentOf(subject: CueSubject): Promise<CuedDocument | undefined> {
+    const { simulator, session } = this.context;
+    if (JSON.stringify(subject) === JSON.stringify(this.parked?.subject))
+      return this.parked?.document;
+    let document: CuedDocument | undefined;
+    const isOpen = await session.busyWith(async () => {
+      document = await CuedDocument.open(simulator, subject);
+    });
+    if (!isOpen) this.toast.show(session.failure?.reason ?? t().openFailed);
+    if (this.hasEnded) await document?.close();
+    return this.hasEnded ? undefined : document;
+  }
+
+  private present(subject: CueSubject, document: CuedDocument): void {
+    const language = document === this.parked?.document ? this.parked.language : chosen().language;
+    const next = { subject, document, language };
+    const earlier = [this.parked, this.presented].filter((each) => each !== null);
+    this.parked = next.document.run?.kind === 'whatIf' ? (earlier[0] ?? null) : null;
+    this.presented = next;
+    for (const each of earlier)
+      if (each.document !== document && each !== this.parked) void each.document.close();
+  }
+
+  private markAsked(run: RunInfo, question: QuestionInfo): void {
+    this.asked = [...new Set([...this.asked, keyOf(run, question)])];
+  }
+}
+
+interface Arrival {
+  /** Whether the way to the cue is played. */
+  readonly plays: boolean;
+  /** Whether a press leads there from the cue on screen. */
+  readonly isNext: boolean;
+  readonly isChosen?: true;
+}
+
+function keyOf(run: RunInfo | null, { commandNumber }: QuestionInfo): string {
+  return `${run?.runId ?? ''} ${commandNumber}`;
 }

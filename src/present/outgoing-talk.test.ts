@@ -14,18 +14,19 @@ const DECISION = { slide: 'decision', heading: 'Which?', text: 'One\nOther', not
 
 /** What the audience reads on each press, where the press comes to rest, and the question there. */
 async function presented(items: readonly PlaylistItem[], lesson: Scenario) {
-  const { press, watch, navigation } = await talk(items, 0, [lesson]);
+  const { press, watch, navigation, presentation } = await talk(items, 0, [lesson]);
   const presses = [];
   for (let pictures = await watch(); ; pictures = await press()) {
-    const { question, steps, at, next, isGuessing } = navigation;
+    const { question, steps, at, cue } = navigation;
     presses.push({
-      read: navigation.slide?.heading ?? captionsIn(pictures, lesson),
-      rest: navigation.slide ?? pictures.at(-1),
+      read: presentation.slide?.heading ?? captionsIn(pictures, lesson),
+      rest: presentation.slide ?? pictures.at(-1),
       name: steps[at]?.name,
       choices: question?.choices.map(({ label }) => label),
       right: question?.right,
     });
-    if (at === items.length - 1 && next === null && !isGuessing) return presses;
+    if (cue?.kind === 'result') await navigation.document?.loadCases(cue);
+    if (navigation.isAtEnd(1)) return presses;
   }
 }
 

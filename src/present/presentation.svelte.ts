@@ -8,23 +8,25 @@ import type { OpeningRequest, RunInfo } from '#worker/protocol/index';
 import { pageLanguage } from '#app/ui/language.svelte.ts';
 import { writeSaved, readSaved } from '#app/ui/local-storage';
 import { presenterUrl, presentationIdOfUrl } from '#app/ui/routes/window-url';
-import { Lookahead } from './lookahead';
-import { Movement } from './movement.svelte';
+import type { Movement } from '#cues/movement.svelte.ts';
+import { wordsOf } from './agenda';
 import { PresentationNavigator } from './navigator.svelte';
 import type { PresentAction } from './keys';
 import { WindowLink, windowChannel } from './window-link.svelte';
 import { savePresentationId, newId, ownPresentationId } from './presentation-id';
 import { newPresentation, savePresentation, type SavedPresentation } from './saved-presentation';
-import type { PlaylistSlide } from '#lessons/playlist';
+import { leavesStage, type Slide } from '#lessons/slide';
 import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
 import t from '#texts/present';
 import whatIfDialog from '#texts/what-if-dialog';
-import { stepsBeforeSlide, type SeenStep, type WhatIfSubject } from './what-if-subject';
+import { stepsBefore, type SeenStep, type WhatIfSubject } from './what-if-subject';
 import type { RunContext } from '#app/run/context';
 import type { UiContext } from '#app/ui/context';
 
 const TARGET_KEY = 'isrscope.talk-minutes';
 const TARGET_MINUTES = 20;
+/** The actions that change the picture. */
+const MOVES: readonly PresentAction['do'][] = ['end', 'play', 'replay', 'scrub', 'zoom', 'broker'];
 
 /** A presentation as one of its two windows holds it: its position, and the state that both windows share. */
 export class Presentation {
@@ -43,47 +45,66 @@ export class Presentation {
   private id: string;
   /** A window that joins or resumes a presentation does not play what the audience has already seen. */
   private hasJoined: boolean;
+  private hasBegun = false;
   private saved: SavedPresentation;
   readonly link: WindowLink;
-  readonly lookahead: Lookahead;
   readonly movement: Movement;
   readonly navigation: PresentationNavigator;
 
+  /** Whether a slide or a comparison takes the place of the stage. */
+  readonly isCovered: boolean = $derived.by(() => this.navigation.inset.shown !== null);
   /** The slide in the audience view. */
-  readonly slide: PlaylistSlide | null = $derived.by(() => this.navigation.slide);
+  readonly slide: Slide | null = $derived.by(() => {
+    const cue = this.navigation.inset.shown?.cue;
+    return cue?.kind === 'slide' ? cue.slide : null;
+  });
+  /** Whether the document has more than its own run, through which the page's playback keys would go. */
+  readonly isTalk: boolean = $derived.by(
+    () => this.navigation.document?.run?.steps.some(leavesStage) === true,
+  );
+  /** Whether a talk is being opened, so that the run behind it must not be seen. */
+  readonly isBlank: boolean = $derived.by(
+    () => this.start.opening !== null && this.navigation.document === undefined,
+  );
   /** The caption in the audience view. There is no inspector here, so it also says what a selected thing waits for. */
   readonly sentence: string = $derived.by(() => {
     const { session, player, caption } = this.context;
-    if (this.navigation.isGuessing) return t().guessFirst;
+    const { cue, isGuessing } = this.navigation;
+    if (isGuessing) return t().guessFirst;
+    if (cue?.kind === 'comparison') return cue.text;
     if (player.pace !== 'normal') return firstSentence(caption.text);
-    return (player.playing ? undefined : session.selectedAnswer?.whyNot) ?? caption.text;
+    const isRetold = cue?.kind === 'step' && cue.isRetold === true;
+    const retold = isRetold ? (session.position < cue.frame ? cue.name : cue.text) : null;
+    return (player.playing ? null : session.selectedAnswer?.whyNot) ?? retold ?? caption.text;
   });
-  /** The speaker notes: a what-if's answer, the playlist's note, or else the text of the slide or of the step. */
+  /** The speaker notes: a what-if's answer, the document's notes, or else the text of the slide or of the step. */
   readonly spoken: string = $derived.by(() => {
     const { session, caption, narrative } = this.context;
     if (session.run?.kind === 'whatIf') return session.run.whatIf.notes.join('\n');
-    const text = this.slide?.text ?? (caption.step ?? narrative.reachedStep)?.text ?? '';
-    return this.navigation.note || text || t().noNotes;
+    const { cue } = this.navigation;
+    const isOwnText = cue !== undefined && (cue.kind === 'step' || !('run' in cue));
+    const text = isOwnText ? wordsOf(cue) : (caption.step ?? narrative.reachedStep)?.text;
+    return [cue?.notes, text].find(Boolean) ?? t().noNotes;
   });
-  /** What a question can be about while the talk is at a slide. */
+  /** What a question can be about while the stage is covered. */
   readonly seenSteps: readonly SeenStep[] = $derived.by(() => {
-    const { following } = this.navigation.state();
-    return following === null ? [] : stepsBeforeSlide(following);
+    const { cues, cue, document } = this.navigation;
+    return document === undefined ? [] : stepsBefore(cues, cue, document.lessonOf);
   });
+  /** Whether the what-if on screen is about a lesson that was not on screen when it was asked. */
+  readonly isAboutOther: boolean = $derived.by(() => this.origin?.wasCovered === true);
   /** The question from the audience that is being answered, with its lesson if that was not on screen. */
   readonly whatIf: string | null = $derived.by(() => {
     const { run } = this.context.session;
     if (run?.kind !== 'whatIf') return null;
     const { question } = run.whatIf;
-    return this.seenSteps.length === 0
-      ? question
-      : whatIfDialog().questionAbout(run.title, question);
+    return this.isAboutOther ? whatIfDialog().questionAbout(run.title, question) : question;
   });
 
   constructor(
     private readonly context: Pick<
       RunContext,
-      'session' | 'player' | 'narrative' | 'caption' | 'discovery'
+      'simulator' | 'session' | 'player' | 'narrative' | 'caption' | 'discovery'
     >,
     private readonly ui: UiContext,
     private readonly role: WindowRole,
@@ -92,17 +113,9 @@ export class Presentation {
     this.saved = start;
     this.id = start.id;
     context.session.followsWriter = false;
-    this.targetMinutes = start.opening?.minutes ?? this.targetMinutes;
-    this.lookahead = new Lookahead(context.session);
     this.hasJoined = start.latest === null;
-    this.movement = new Movement(context);
-    this.navigation = new PresentationNavigator(
-      context,
-      ui.toast,
-      this.lookahead,
-      this.movement,
-      start.opening,
-    );
+    this.navigation = new PresentationNavigator(context, ui.toast);
+    this.movement = this.navigation.movement;
     this.link = new WindowLink({
       role,
       room: role === 'room' ? ownPresentationId() : presentationIdOfUrl(location.search),
@@ -118,73 +131,68 @@ export class Presentation {
   readonly end = (): void => {
     this.context.session.followsWriter = true;
     this.link.end();
-    this.lookahead.end();
+    this.navigation.end();
   };
 
   /** Calls `done` once the run of the talk is on screen again, because a what-if exists only in a presentation. */
   leave(done: () => void): void {
     this.endWhatIf();
-    this.navigation.inTurn(this.link.tell);
-    this.navigation.inTurn(done);
+    this.navigation.turns.take(this.link.tell);
+    this.navigation.turns.take(done);
   }
 
   /** The window's view runs this in an effect. The worker prepares later steps while the picture is at rest. */
-  readonly prepareAhead = (): void => {
-    const { stepsAhead } = this.navigation;
-    if (!this.context.player.playing) untrack(() => void this.lookahead.prepare(stepsAhead));
+  readonly followScreen = (): void => {
+    const { session, player } = this.context;
+    const { navigation } = this;
+    // Any of these can leave the cursor behind.
+    void [session.run, session.index, navigation.document, navigation.turns.isHeld];
+    if (!player.playing) navigation.prepareAhead();
+    if (this.hasBegun && !this.link.isFollowing) untrack(navigation.followScreen);
   };
 
-  /** Returns to where the presentation was before a reload, and opens the item of a playlist that was asked for. */
+  /** Returns to where the presentation was before a reload, or opens what was asked for. */
   readonly begin = (): void => {
     const { latest, opening } = this.start;
-    const open = (): void => {
-      // The presenter window starts with a copy of what the audience view had saved, which may be out of date.
-      if (opening !== null && this.role === 'room')
-        this.move(this.navigation.begin.bind(this.navigation, opening));
-    };
+    const { navigation } = this;
     this.context.discovery.forget();
+    this.hasBegun = true;
     if (latest === null) {
-      open();
+      // The presenter window starts with a copy of what the audience view had saved, and only follows.
+      const leads = this.role === 'room';
+      void navigation.turns.hold(async () => {
+        await navigation.begin(leads ? opening : null);
+        const run = navigation.document?.run;
+        if (run?.kind === 'scenario') this.targetMinutes = run.minutes ?? this.targetMinutes;
+      });
+      if (leads) navigation.turns.take(this.link.tell);
       return;
     }
     // While this window was loading, it followed the playhead that the other one saves. That move may still be under way.
-    void this.navigation.hold(() => this.context.session.settled());
-    void this.link.adopt(latest).then(open);
+    void navigation.turns.hold(() => this.context.session.settled());
+    void this.link.adopt(latest);
   };
 
-  /** The audience view also runs this in an effect, because a slide can appear long after the press that led to it. */
+  /** The link calls this whenever the state has changed. */
   readonly save = (): void => {
-    const { latest, isFollowing } = this.link;
-    const { following } = this.navigation.state();
-    // An item has no state until its run is open. The audience may already see its slide.
-    const isAhead = following?.item !== latest?.state.following?.item;
-    const opening = this.role === 'room' && !isFollowing && isAhead ? following : null;
-    if (latest === this.saved.latest && opening?.item === this.saved.opening?.item) return;
-    this.saved = {
-      id: latest?.state.presentationId ?? this.id,
-      latest,
-      opening: opening && { ...opening, minutes: this.targetMinutes },
-    };
+    const { latest } = this.link;
+    if (latest === this.saved.latest || latest === null) return;
+    this.saved = { id: latest.state.presentationId, latest, opening: null };
     savePresentation(this.saved);
   };
 
-  /** Moves one stop forward or back. Either end of a what-if returns to the talk. On a blank screen, it only brings the picture back. */
+  /** Moves one cue forward or back. Either end of a what-if returns to the talk. */
   readonly go = (direction: -1 | 1): void => {
-    if (this.black) {
-      this.black = false;
-      this.link.tell();
-      return;
-    }
+    if (this.endBlackout()) return;
     const { navigation } = this;
     const { openVote } = navigation;
-    navigation.inTurn(() => {
+    this.move(() => {
       // A press that has waited for a run must not skip a question that the audience has not seen.
       if (direction === 1 && navigation.openVote !== null && navigation.openVote !== openVote)
         return;
       this.zoom = null;
-      if (this.whatIf !== null && navigation.leavesRun(direction)) this.endWhatIf();
+      if (this.whatIf !== null && navigation.isAtEnd(direction)) this.endWhatIf();
       else navigation.go(direction);
-      this.link.tell();
     });
   };
 
@@ -212,10 +220,18 @@ export class Presentation {
   };
 
   private move(action: () => void): void {
-    this.navigation.inTurn(() => {
-      action();
-      this.link.tell();
-    });
+    const { turns, followScreen } = this.navigation;
+    turns.take(followScreen);
+    turns.take(action);
+    turns.take(this.link.tell);
+  }
+
+  /** On a blank screen, a key only brings the picture back, so that nothing plays unseen. Returns whether it was blank. */
+  private endBlackout(): boolean {
+    if (!this.black) return false;
+    this.black = false;
+    this.link.tell();
+    return true;
   }
 
   /** Answers a question about `subject`, or else about the requested step, even if its frames have not arrived yet. */
@@ -223,21 +239,20 @@ export class Presentation {
     const { navigation } = this;
     const { session, player } = this.context;
     this.isChoosing = false;
-    navigation.inTurn(() => {
+    navigation.turns.take(() => {
       const { run, partition } = session;
-      if (run === null) return;
+      const state = navigation.state();
+      if (run === null || state === null) return;
       const frame = Math.ceil(player.target);
-      const { asking, concluded, guessing } = navigation.state();
-      const movement = this.movement.state;
       if (run.kind !== 'whatIf')
         this.origin = {
           run: placeOfRun(run),
           frame,
-          movement,
-          asking,
-          guessing,
-          concluded,
+          movement: this.movement.state,
+          subject: state.subject,
+          cursor: state.cursor,
           partition,
+          wasCovered: subject !== undefined,
         };
       player.seek(frame);
       const asked = whatIf.fault === undefined ? subject?.seen : subject?.frame.index;
@@ -246,11 +261,12 @@ export class Presentation {
         runId: (subject?.run ?? run).runId,
         frame: asked ?? frame,
       });
-      void navigation
+      void navigation.turns
         .hold(async () => {
           if (await session.open({ type: 'openRun', runId, frame: null })) {
-            navigation.asking = this.black = false;
+            this.black = false;
             this.zoom = null;
+            await navigation.begin(null);
           } else this.ui.toast.show(session.failure?.reason ?? t().openFailed);
         })
         .then(this.link.tell);
@@ -258,10 +274,10 @@ export class Presentation {
   };
 
   readonly endWhatIf = (): void => {
-    this.navigation.inTurn(() => {
+    this.navigation.turns.take(() => {
       const [{ origin }, state] = [this, this.state()];
       if (origin === null || state === null || this.whatIf === null) return;
-      void this.navigation
+      void this.navigation.turns
         .hold(async () => {
           await this.take({ ...state, ...origin, zoom: null, origin: null });
           if (this.whatIf === null) return;
@@ -274,6 +290,7 @@ export class Presentation {
 
   /** Performs the action of a key or button. Returns false if the window must handle it. */
   act(action: PresentAction): boolean {
+    if (MOVES.includes(action.do) && this.endBlackout()) return true;
     switch (action.do) {
       case 'go':
         this.go(action.direction);
@@ -287,12 +304,13 @@ export class Presentation {
         break;
       case 'replay':
         this.move(() => {
-          if (this.slide === null) this.movement.replay();
+          if (this.isCovered) this.navigation.cover({ plays: true });
+          else this.movement.replay();
         });
         return true;
       case 'scrub':
         this.move(() => {
-          if (this.slide === null) this.movement.scrubBy(action.direction);
+          if (!this.isCovered) this.movement.scrubBy(action.direction);
         });
         return true;
       case 'black':
@@ -302,7 +320,7 @@ export class Presentation {
         this.zoom = this.zoom === null && this.canZoom ? this.brokerInFocus() : null;
         break;
       case 'broker':
-        if (this.navigation.decision === null) this.zoomTo(action.broker);
+        if (this.navigation.cursor.consequenceOf(0) === undefined) this.zoomTo(action.broker);
         else this.choose(action.broker - 1);
         break;
       case 'notes':
@@ -357,14 +375,15 @@ export class Presentation {
   /** The state to send to the other window, or null while this window is changing its run. */
   readonly state = (): PresentationState | null => {
     const { run } = this.context.session;
-    if (run === null || this.navigation.isOpening) return null;
+    const position = this.navigation.state();
+    if (run === null || position === null || this.navigation.turns.isHeld) return null;
     const { black, zoom, startedAt, targetMinutes, origin } = this;
     return {
       presentationId: this.id,
       run: placeOfRun(run),
       frame: this.context.player.target,
       movement: this.movement.state,
-      ...this.navigation.state(),
+      ...position,
       black,
       zoom,
       partition: this.context.session.partition,
@@ -381,10 +400,10 @@ export class Presentation {
   /** Switches to the audience view's language. That reopens the run, so it is queued like a navigation. */
   readonly hearLanguage = (language: Language): void => {
     if (language === this.language) return;
-    this.navigation.inTurn(() => {
+    this.navigation.turns.take(() => {
       if (language === this.language) return;
       // A failed load is retried with the next message from the audience view.
-      void this.navigation.hold(() => this.speak(language).catch(() => undefined));
+      void this.navigation.turns.hold(() => this.speak(language).catch(() => undefined));
     });
   };
 
@@ -396,7 +415,7 @@ export class Presentation {
   /** A window that lags behind would spend the next press on reaching the question, although the audience sees it. */
   readonly hearQuestion = (): void => {
     const { player } = this.context;
-    this.navigation.inTurn(() => {
+    this.navigation.turns.take(() => {
       if (this.navigation.asking && player.playing) player.seek(player.target);
     });
   };
@@ -409,7 +428,7 @@ export class Presentation {
   /** Applies the other window's state after this window's pending navigation. */
   readonly follow = async (state: PresentationState): Promise<void> => {
     await new Promise<void>((done, failed) => {
-      this.navigation.inTurn(() => {
+      this.navigation.turns.take(() => {
         this.take(state).then(done, failed);
       });
     });
@@ -427,13 +446,14 @@ export class Presentation {
     if (!isSame) this.context.discovery.forget();
     this.id = state.presentationId;
     this.hasJoined = true;
-    // The slide that ends a what-if stays until the talk's run is on screen. Any other covers the change of run.
-    if (this.whatIf === null) this.navigation.follow(state);
     const { movement } = state;
     const start = (plays ? movement?.start : null) ?? state.frame;
-    await this.show(state.run, Math.floor(start), () => {
-      this.navigation.follow(state);
-      this.movement.follow(movement, state.frame, { plays });
+    await this.navigation.turns.hold(async () => {
+      const takeCursor = await this.navigation.follow(state, { plays });
+      await this.show(state.run, Math.floor(start), () => {
+        takeCursor();
+        this.movement.follow(movement, state.frame, { plays });
+      });
     });
     await this.context.session.openPartition(state.partition ?? null);
   }
@@ -452,12 +472,12 @@ export class Presentation {
       kind !== 'scenario' || scenarioId === null
         ? { type: 'openRun', runId, frame, ignoresSize: true }
         : { type: 'openScenario', scenarioId, at: frame };
-    await this.navigation.hold(() => session.open(request, { onshown }));
+    await session.open(request, { onshown });
   }
 
   /** A row of the cluster view is as wide as the screen already. */
   private get canZoom(): boolean {
-    return this.slide === null && this.context.session.moment?.frame.cluster === undefined;
+    return !this.isCovered && this.context.session.moment?.frame.cluster === undefined;
   }
 
   private zoomTo(broker: number): void {

@@ -13,7 +13,9 @@ import { createRunContext } from '#app/run/context';
 import { createUiContext } from '#app/ui/context';
 import { scenarios } from '#content/catalogue';
 import { readyMadeTalks } from '#content/talks/talks';
-import { isSlide, type PlaylistPosition } from '#lessons/playlist';
+import { isSlide, slideOf, type PlaylistItem } from '#lessons/playlist';
+import { linesOf } from '#lessons/slide';
+import { openingOf } from './testing/talk';
 
 const presentations: Presentation[] = [];
 let unanswered = 0;
@@ -46,6 +48,8 @@ async function room({ reducedMotion = true } = {}) {
   await context.session.start({ type: 'openScenario', scenarioId: lesson.id, at: 'append' });
   const presentation = new Presentation(context, ui, 'room');
   presentations.push(presentation);
+  presentation.begin();
+  await settled(presentation);
   const shows = () => [
     context.session.run?.scenarioId,
     context.narrative.reachedStep?.label,
@@ -162,7 +166,7 @@ test('where another tab keeps its place moves no window of a presentation; after
 });
 
 /** A presentation of built-in scenarios, from the last step of lesson 4 unless it follows a playlist. */
-async function course(playlist: PlaylistPosition | null) {
+async function course(items?: readonly PlaylistItem[], item = 0) {
   const ui = createUiContext();
   const { simulator } = realSimulator(undefined, { scenarios });
   const context = createRunContext({
@@ -177,12 +181,17 @@ async function course(playlist: PlaylistPosition | null) {
     scenarioId: 'follower-leaves-the-isr',
     at: 'metrics',
   });
-  const presentation = new Presentation(context, ui, 'room', newPresentation(playlist));
+  const presentation = new Presentation(
+    context,
+    ui,
+    'room',
+    newPresentation(items && (await openingOf(session, items, item))),
+  );
   presentations.push(presentation);
   const arrived = () =>
     waitUntil(
       () =>
-        !presentation.navigation.isOpening &&
+        !presentation.navigation.turns.isHeld &&
         !context.player.playing &&
         session.position === session.wanted,
     );
@@ -198,12 +207,12 @@ async function course(playlist: PlaylistPosition | null) {
 
 test('a talk shows each of its slides, and each step with its whole narration, in both directions', async () => {
   const playlist = readyMadeTalks(() => [])[0]?.playlist ?? { title: '', items: [] };
-  const { session, presentation, go } = await course({ playlist, item: 0 });
+  const { session, presentation, go } = await course(playlist.items);
   const { navigation } = presentation;
   for (const direction of [1, -1] as const) {
     for (const item of direction === 1 ? playlist.items : playlist.items.toReversed()) {
       if (navigation.question !== null || navigation.isGuessing) await go(direction);
-      if (isSlide(item)) expect(presentation.slide).toBe(item);
+      if (isSlide(item)) expect(presentation.slide).toEqual(slideOf(item));
       else {
         const step = session.run?.steps.find(({ label }) => label === item.beat);
         expect([presentation.slide, session.run?.scenarioId, presentation.sentence]).toEqual([
@@ -213,15 +222,15 @@ test('a talk shows each of its slides, and each step with its whole narration, i
         ]);
       }
       expect(presentation.spoken).toBe(item.note);
-      while (navigation.isGuessing || (await navigation.tryStopFrom(direction)) !== null)
-        await go(direction);
-      await go(direction);
+      const { at } = navigation;
+      do await go(direction);
+      while (navigation.at === at && !navigation.isAtEnd(direction));
     }
   }
 });
 
 test('a press during the last step of a run completes its movement', async () => {
-  const { session, presentation, go } = await course(null);
+  const { session, presentation, go } = await course();
   const commands = [
     { type: 'crash', node: 1 },
     { type: 'advanceClock', ms: 12_000 },
@@ -234,24 +243,26 @@ test('a press during the last step of a run completes its movement', async () =>
   expect(session.wanted).toBe(session.run?.steps.at(-1)?.frame);
 });
 
-test('a lesson’s takeaway is a slide after its last step, in both windows', async () => {
-  const { session, presentation, go } = await course(null);
-  presentation.jump((session.run?.steps.length ?? 0) - 1);
-  await expect.poll(() => presentation.sentence).toBe(session.run?.steps.at(-1)?.text);
+test('a lesson’s Try it and then its takeaway follow its last step, in both windows', async () => {
+  const { session, presentation, go } = await course();
+  const { navigation } = presentation;
+  const { steps, conclusion } = session.run ?? expect.unreachable();
+  presentation.jump(steps.length - 1);
+  await expect.poll(() => presentation.sentence).toBe(steps.at(-1)?.text);
   const before = presentation.state();
-  await go(1);
-  expect(presentation.slide?.text).toBe(session.run?.conclusion?.takeaway);
   await go(1);
   expect(presentation.sentence).toContain('Make a guess');
   await go(1);
-  expect([presentation.slide, presentation.navigation.nextStep]).toEqual([null, null]);
   expect(presentation.sentence).toContain('The producer waits 4 s');
   await go(-1);
-  const concluded = presentation.state();
-  await go(-1);
-  expect([presentation.slide, presentation.state()]).toEqual([null, before]);
-  if (concluded !== null) await presentation.follow(concluded);
-  expect(presentation.slide?.heading).toBe('Takeaway');
+  expect(presentation.state()).toEqual({ ...before, movement: null });
+  do await go(1);
+  while (presentation.slide === null);
+  expect(linesOf(presentation.slide.blocks)).toEqual([conclusion?.takeaway]);
+  expect(navigation.isAtEnd(1)).toBe(true);
+  const other = await course();
+  await other.presentation.follow(presentation.state() ?? expect.unreachable());
+  expect(other.presentation.slide?.heading).toBe('Takeaway');
 
   await session.start({ type: 'openScenario', scenarioId: 'leader-failover', at: 'start' });
   await session.seek(session.lastFrame);
@@ -259,6 +270,8 @@ test('a lesson’s takeaway is a slide after its last step, in both windows', as
     'leader-failover',
     session.lastFrame,
   ]);
+  presentation.followScreen();
+  await expect.poll(() => navigation.cue?.anchor).toBe(session.lastFrame);
   expect(presentation.slide).toBeNull();
 });
 
@@ -268,25 +281,26 @@ function stepsOf(scenarioId: string, ...labels: string[]) {
 
 test('a clicker moves a Try it through every region, and the presenter sees each caption ahead', async () => {
   const items = stepsOf('follower-leaves-the-isr', 'metrics', 'try', 'healthy');
-  const { session, presentation, go } = await course({ playlist: { title: '', items }, item: 0 });
+  const { session, presentation, go } = await course(items);
   const regions = [];
   let count = 0;
   while (presentation.navigation.at < 2) {
-    const preview = await previewOf(presentation, session);
+    await presentation.navigation.document?.loadAllCases();
+    const preview = await previewOf(presentation.navigation);
     await go(1);
     if (presentation.navigation.isGuessing) await go(1);
-    expect(preview).toMatchObject({ caption: presentation.sentence });
+    expect(presentation.sentence).toContain(preview?.caption ?? expect.unreachable());
     regions.push(tryItOf(session.run)?.result.region ?? []);
     count ||= tryItOf(session.run)?.regions.length ?? 0;
   }
   expect(count).toBeGreaterThan(1);
   expect(new Set(regions.flat()).size).toBe(count);
-  const seen = [];
-  for (const direction of [-1, -1] as const) {
-    await go(direction);
-    seen.push(session.run?.steps.find(({ text }) => text === presentation.sentence)?.label);
-  }
-  expect(seen).toEqual(['try', 'metrics']);
+  const [lastCase] = regions.flat().slice(-1);
+  await go(-1);
+  expect([presentation.navigation.isGuessing, tryItOf(session.run)?.result.region]).toEqual([
+    false,
+    lastCase,
+  ]);
 });
 
 test('the presenter sees a question of the next scenario with its answer', async () => {
@@ -297,8 +311,8 @@ test('the presenter sees a question of the next scenario with its answer', async
     ...stepsOf('follower-leaves-the-isr', 'healthy'),
     ...stepsOf('leader-failover', asked?.beat?.label ?? ''),
   ];
-  const { session, presentation, go } = await course({ playlist: { title: '', items }, item: 0 });
-  const preview = await previewOf(presentation, session);
+  const { session, presentation, go } = await course(items);
+  const preview = await previewOf(presentation.navigation);
   await go(1);
   expect(presentation.navigation.question?.ask).toBe(asked?.question?.ask);
   expect(preview).toMatchObject({ question: presentation.navigation.question });
@@ -306,8 +320,8 @@ test('the presenter sees a question of the next scenario with its answer', async
 
 test('a what-if plays to its outcome and its causes in both windows, and then the talk goes on', async () => {
   const playlist = { title: '', items: stepsOf('follower-leaves-the-isr', 'healthy', 'metrics') };
-  const { session, presentation, go, arrived } = await course({ playlist, item: 0 });
-  const other = await course(null);
+  const { session, presentation, go, arrived } = await course(playlist.items);
+  const other = await course();
   const before = presentation.state();
   presentation.ask({ fault: 'crash', target: 1 });
   await arrived();
@@ -324,7 +338,9 @@ test('a what-if plays to its outcome and its causes in both windows, and then th
     }
     await go(1);
   }
-  expect(presentation.slide?.text).toContain('the registered leader, broker 1, was down');
+  expect(linesOf(presentation.slide?.blocks ?? []).join()).toContain(
+    'the registered leader, broker 1, was down',
+  );
 
   presentation.ask({ fault: 'crash', target: 2 });
   await arrived();
@@ -342,7 +358,7 @@ test('a what-if plays to its outcome and its causes in both windows, and then th
 
 test('preparing a lesson keeps the place at which it was left', async () => {
   const { context, presentation } = await room();
-  const { runId } = await presentation.lookahead.runOf({ scenarioId: lesson.id, beat: 'append' });
+  const { runId } = presentation.navigation.document?.run ?? expect.unreachable();
   const { frame } = await context.session.request({ type: 'openRun', runId, frame: null });
   expect(frame).toBeGreaterThan(0);
   expect(frame).toBe(context.session.index);
@@ -355,14 +371,11 @@ test('a question on a slide is about the lesson before it, which both windows na
     slide,
     ...stepsOf('leader-failover', 'elected'),
   ];
-  const { session, presentation, arrived } = await course({
-    playlist: { title: '', items },
-    item: 1,
-  });
-  const other = await course(null);
+  const { session, presentation, arrived } = await course(items, 1);
+  const other = await course();
   const before = presentation.state();
   const step = presentation.seenSteps[0] ?? expect.unreachable();
-  const subject = await subjectOf(step, presentation.lookahead, session);
+  const subject = await subjectOf(step, session);
   for (const [whatIf, answer] of [
     [
       { setting: 'min.insync.replicas=1' },
@@ -379,7 +392,7 @@ test('a question on a slide is about the lesson before it, which both windows na
     }
     presentation.endWhatIf();
     await arrived();
-    expect([presentation.slide, presentation.state()]).toEqual([slide, before]);
+    expect([presentation.slide, presentation.state()]).toEqual([slideOf(slide), before]);
   }
 });
 
@@ -396,7 +409,7 @@ test.each([
       ...stepsOf('follower-leaves-the-isr', 'healthy', 'waiting'),
       { ...slide, slide: 'summary' } as const,
     ];
-    const { presentation } = await course({ playlist: { title: '', items }, item });
+    const { presentation } = await course(items, item);
     expect(presentation.seenSteps.map(({ choice }) => choice)).toEqual(choices);
   },
 );
@@ -405,8 +418,7 @@ test('a presenter window that opens while a talk starts does not start it again'
   vi.stubGlobal('location', { search: '?presenter=another' });
   onTestFinished(() => void vi.unstubAllGlobals());
   const { context } = await room();
-  const item = { modelId: 'minikafka', scenarioId: lesson.id, beat: 'recover', note: '' };
-  const copied = newPresentation({ playlist: { title: '', items: [item] }, item: 0 });
+  const copied = newPresentation({ scenarioId: lesson.id, step: 2 });
   const presenter = new Presentation(context, createUiContext(), 'presenter', copied);
   presentations.push(presenter);
   presenter.begin();

@@ -1,49 +1,33 @@
-import { tryLabel } from '#input/try-position';
-import type { PlaylistSlide } from '#lessons/playlist';
-import type { QuestionInfo } from '#worker/protocol/index';
-import { tryItOf } from '#worker/protocol/run-kind';
-import type { Moment } from '#app/run/moment';
-import { Moments } from '#app/run/moments';
-import type { Session } from '#app/run/session.svelte.ts';
+import { isOfRun, type Cue } from '#cues/cue';
+import { sceneLoader, type Scene } from '#cues/scene';
 import t from '#texts/present';
-import type { Presentation } from './presentation.svelte';
-import { stopsOf } from '#cues/stops';
+import type { QuestionInfo } from '#worker/protocol/index';
+import type { PresentationNavigator } from './navigator.svelte';
 
 /** What the presenter sees of the next step. */
-export type Preview = { readonly name: string } & (
-  | { readonly slide: PlaylistSlide }
-  | {
-      readonly scenarioId: string | null;
-      readonly moment: Moment;
-      readonly caption: string;
-      /** The one that is asked on the way there. */
-      readonly question: QuestionInfo | null;
-    }
-);
+export interface Preview {
+  readonly name: string;
+  readonly cue: Cue;
+  readonly scene: Scene;
+  /** Null for a slide. */
+  readonly caption: string | null;
+  /** The one that is asked on the way there. */
+  readonly question: QuestionInfo | null;
+}
 
 /** Null after the last step. Rejects if the step cannot be opened. It reads all reactive state before it first waits. */
-export async function previewOf(
-  { navigation, lookahead }: Presentation,
-  session: Session,
-): Promise<Preview | null> {
-  const { run: open } = session;
-  const { nextStep } = navigation;
-  const stop = await navigation.tryStopFrom(1);
-  const next =
-    stop === null
-      ? nextStep
-      : { name: t().moveSlider, scenarioId: open?.scenarioId ?? '', beat: tryLabel(stop) };
-  if (next === null || 'slide' in next) return next;
-  const run = 'frame' in next ? open : await lookahead.runOf(next);
-  const stops = stopsOf(run);
-  const at = stops.findIndex(({ asks, frame, step }) =>
-    'frame' in next
-      ? asks === null && frame === next.frame
-      : tryItOf(run) !== null || step?.label === next.beat,
-  );
-  const step = stops[at];
-  if (run === null || step === undefined) throw new Error('The next step does not exist.');
-  const moment = await new Moments(session, run.runId).at(step.frame);
-  const caption = step.step?.text ?? (moment.frame.summary ?? moment.frame).sentence;
-  return { name: next.name, scenarioId: run.scenarioId, moment, caption, question: step.answers };
+export async function previewOf(navigation: PresentationNavigator): Promise<Preview | null> {
+  const { cursor, document, cue: current } = navigation;
+  let cue = cursor.towards(1);
+  // The presenter knows the answer before the audience does.
+  while (cue?.kind === 'question' || cue?.kind === 'guess') cue = cursor.towards(1, cue);
+  if (cue === undefined || document === undefined) return null;
+  const isSameTry = cue.kind === 'result' && cue.step === current?.step;
+  const stepName = cue.choice && cue.step !== current?.step ? cue.choice.text : cue.name;
+  const name = !isSameTry ? stepName : current.kind === 'guess' ? t().tryResult : t().moveSlider;
+  if (cue.kind === 'slide') return { name, cue, scene: {}, caption: null, question: null };
+  const scene = await sceneLoader(document.session, cue)(cue.frame);
+  const { summary, sentence = null } = scene.moment?.frame ?? {};
+  const caption = cue.text ?? summary?.sentence ?? sentence;
+  return { name, cue, scene, caption, question: isOfRun(cue) ? cue.answers : null };
 }

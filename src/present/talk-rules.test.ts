@@ -56,7 +56,7 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
       else expect([position, discovery.isWhole], where).toEqual([0, false]);
       continue;
     }
-    const first = navigation.choice === null ? 0 : run.steps[1]?.frame;
+    const first = navigation.cue?.choice === null ? 0 : run.steps[1]?.frame;
     const from = left.get(run.runId) ?? first ?? NaN;
     left.set(run.runId, position);
     // Frames without a movement take no time.
@@ -73,7 +73,8 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
       );
     }
     if (navigation.question !== null) expect(navigation.told, where).toBe(position);
-    else if (navigation.steps[navigation.at]?.isAsked) expect(isNewItem, where).toBe(false);
+    else if (run.questions.some(({ answeredAt }) => answeredAt === position))
+      expect(isNewItem, where).toBe(false);
   }
   expect(visited.size).toBe(items.length);
 }
@@ -200,11 +201,13 @@ test('a choice plays only its consequence, and going back returns to the decisio
     presentation.act({ do: 'broker', broker });
     await watch();
     expect(presentation.sentence).toMatch(/^The shop sends/);
-    expect(navigation.stretch.items.map(({ item }) => item)).toEqual([decision + broker]);
-    while (navigation.next !== null) await press();
+    expect(new Set(navigation.stretch.cues.map(({ step: at }) => at))).toEqual(
+      new Set([decision + broker]),
+    );
+    while (navigation.cursor.towards(1)?.step === navigation.at) await press();
     expect(presentation.sentence).toMatch(outcome);
     await press();
-    expect(presentation.slide?.slide).toBe('summary');
+    expect(presentation.slide?.kind).toBe('summary');
     await press(-1);
   }
 });
@@ -215,8 +218,8 @@ test.each(['talk-invent', 'talk-5'])(
     const { items } = defined(TALKS.find((each) => each.id === id)).playlist;
     const [patient, hasty] = [await talk(items), await talk(items)];
     const { navigation } = patient;
-    while (navigation.question === null && navigation.decision === null) await patient.press();
-    void hasty.navigation.hold(nextTask);
+    while (navigation.openVote === null) await patient.press();
+    void hasty.navigation.turns.hold(nextTask);
     for (let presses = 0; presses < 20; presses += 1) hasty.presentation.go(1);
     await hasty.watch();
     expect(hasty.navigation.state()).toEqual(navigation.state());

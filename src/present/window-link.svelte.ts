@@ -265,9 +265,6 @@ export function canLinkWindows(): boolean {
   return channel !== null;
 }
 
-/** For comparing states five times a second, which must not copy a playlist's megabytes of pictures. */
 function textOf(state: PresentationState | null): string {
-  return JSON.stringify(state, (key, value: unknown) =>
-    key === 'data' && typeof value === 'string' ? value.length : value,
-  );
+  return JSON.stringify(state);
 }

@@ -1,5 +1,7 @@
 import type { RunKind } from '#worker/protocol/index';
-import type { PlaylistPosition } from '#lessons/playlist';
+import type { CursorState } from '#cues/cursor.svelte.ts';
+import type { CueSubject } from '#cues/document.svelte.ts';
+import type { MovementState } from '#cues/movement.svelte.ts';
 import type { FrameIndex } from '#core/ids';
 import type { Language } from '#i18n/languages';
 
@@ -16,18 +18,6 @@ export interface StagePoint {
   readonly y: number;
 }
 
-/** The way between two stops of a run. */
-export interface MovementState {
-  readonly from: number;
-  readonly to: FrameIndex;
-  /** The position from which it was played; null after a pause or scrubbing. */
-  readonly start: number | null;
-  /** Whether it leads to a question. */
-  readonly asks: boolean;
-  /** Tells one replay from the next. */
-  readonly replays: number;
-}
-
 /** What both windows of a presentation show alike. */
 export interface PresentationState {
   /** Each press of Present begins a presentation with a new id. */
@@ -35,13 +25,9 @@ export interface PresentationState {
   readonly run: RunReference;
   readonly frame: FrameIndex;
   readonly movement: MovementState | null;
-  readonly asking: boolean;
-  /** The run of a Try it whose result the audience is guessing, or null. */
-  readonly guessing: string | null;
-  /** The run whose takeaway is on screen, or null. */
-  readonly concluded: string | null;
-  /** The playlist that the presentation follows; null: the run alone. */
-  readonly following: PlaylistPosition | null;
+  /** The document that is presented, and the position in its cues. */
+  readonly subject: CueSubject;
+  readonly cursor: CursorState;
   readonly black: boolean;
   /** Broker that the stage is zoomed to; null: the whole stage. */
   readonly zoom: number | null;
@@ -53,10 +39,12 @@ export interface PresentationState {
   readonly startedAt: number;
   readonly targetMinutes: number;
   /** Where the talk goes on after the what-if on screen; null without one. */
-  readonly origin: Pick<
-    PresentationState,
-    'run' | 'frame' | 'movement' | 'asking' | 'guessing' | 'concluded' | 'partition'
-  > | null;
+  readonly origin:
+    | ({ readonly wasCovered: boolean } & Pick<
+        PresentationState,
+        'run' | 'frame' | 'movement' | 'subject' | 'cursor' | 'partition'
+      >)
+    | null;
 }
 
 /** A state and the time of the change that led to it, in ms of this computer's clock. The later of two counts. */
@@ -112,7 +100,7 @@ export function isRevision(data: object): boolean {
 
 function isState(state: unknown): boolean {
   if (typeof state !== 'object' || state === null) return false;
-  const named = ['run', 'frame', 'asking', 'following', 'black', 'zoom', 'asked', 'origin'];
+  const named = ['run', 'frame', 'subject', 'cursor', 'black', 'zoom', 'asked', 'origin'];
   const timed = ['startedAt', 'targetMinutes'];
   return ['presentationId', ...named, ...timed].every((name) => name in state);
 }

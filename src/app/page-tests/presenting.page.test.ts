@@ -1,12 +1,6 @@
 import { fireEvent } from '@testing-library/dom';
-import { tick } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import {
-  newPresentation,
-  readPresentation,
-  saveWithPictures,
-  type SavedPresentation,
-} from '#present/saved-presentation';
+import type { SavedPresentation } from '#present/saved-presentation';
 import {
   all,
   button,
@@ -71,7 +65,7 @@ test('a talk resumes at each of its slides, steps, questions and guesses', async
 test('a reload before a talk’s next run has opened resumes at the slide on screen', async () => {
   await open('#/playlists/talk-5');
   fireEvent.click(await button('Present'));
-  await tick();
+  await button('Exit');
   await reload();
   await expectText('slide', /^Kafka replication in five minutes/);
   fireEvent.keyDown(document.body, { key: 'End' });
@@ -92,16 +86,15 @@ test('an own talk and a talk from a link resume', async () => {
   }
 });
 
-test('a talk’s pictures resume without taking room in sessionStorage', async () => {
-  const picture = { data: 'data:image/png;base64,AAAA', description: 'Three zones' };
-  const slide = { slide: 'title', heading: 'Zones', text: '', note: '' } as const;
-  const saved = newPresentation({
-    playlist: { title: '', items: [slide, { ...slide, picture }] },
-    item: 1,
-  });
-  saveWithPictures(saved);
-  await expect.poll(readPresentation).toEqual(saved);
-  expect(sessionStorage.getItem(sessionStorage.key(0) ?? '')).not.toContain(picture.data);
+test('a reload during a Try it keeps the earlier cases on its chart', async () => {
+  await open('#/kafka/follower-leaves-the-isr/try');
+  await press('p');
+  await press('PageDown');
+  await press('PageDown');
+  const chart = async () => textOf(await find('try-it'));
+  const before = await chart();
+  await reload();
+  await expect.poll(chart).toBe(before);
 });
 
 test('a what-if resumes, and still leads back to its question', async () => {
@@ -151,6 +144,17 @@ test('the first press on a blank screen only brings the question back', async ()
   expect(all('answer')).toEqual([]);
 });
 
+test('a number on a blank screen plays no choice', async () => {
+  await open('#/playlists/talk-invent');
+  await click(button(/^Present from 4,/));
+  const decision = textOf(await find('slide'));
+  await press('.');
+  await press('1');
+  expect(all('slide').map(textOf)).toEqual([decision]);
+  await press('1');
+  await expectText('lead', /^Choice: /);
+});
+
 test('whatever a presenter window copies while a talk is opening has the talk’s length', async () => {
   await open('#/playlists/talk-15');
   const saved = vi.spyOn(sessionStorage, 'setItem');
@@ -158,10 +162,11 @@ test('whatever a presenter window copies while a talk is opening has the talk’
     saved.mockRestore();
   });
   await click(button(/^Present from 17,/));
-  await button('Exit');
+  await find('room-sentence');
+  await idle();
   const minutes = saved.mock.calls
     .filter(([key]) => key.startsWith('isrscope.presentation/'))
     .map(([, text]) => JSON.parse(text) as SavedPresentation)
-    .map(({ latest, opening }) => latest?.state.targetMinutes ?? opening?.minutes);
+    .flatMap(({ latest }) => latest?.state.targetMinutes ?? []);
   expect(new Set(minutes)).toEqual(new Set([15]));
 });

@@ -74,8 +74,17 @@ export class Discovery {
 
   /** Marks the slider's current value as visited, along with the values that it passed on its way there. */
   visit(): void {
+    this.pass(tryItOf(this.session.run));
+  }
+
+  /** Visits these positions in turn, as a presentation has shown them. */
+  retrace(positions: readonly TryItInfo[]): void {
+    this.last = null;
+    for (const position of positions) this.pass(position);
+  }
+
+  private pass(tryIt: TryItInfo | null): void {
     const { last } = this;
-    const tryIt = tryItOf(this.session.run);
     this.last = tryIt;
     if (tryIt === null) return;
     const { key, option, value, slider } = tryIt;
@@ -87,7 +96,7 @@ export class Discovery {
         each <= Math.max(from, value) &&
         !this.visited.has(place)
       )
-        this.visited.set(place, this.place);
+        this.visited.set(place, placeOf(key, option, slider.values.indexOf(value)));
     }
   }
 

@@ -1,4 +1,5 @@
 import { playingMs, type Hurry } from '#engine/playback/transition';
+import { leavesStage } from '#lessons/slide';
 import type { FrameData } from '#worker/protocol/index';
 import { CAPTION_MS, readingHoldMs, readingMs } from './pacing';
 import type { Playable } from './playable';
@@ -56,6 +57,7 @@ export class PlayableRun implements Playable {
   holdMs(frame: number, playedMs: number): number {
     if (this.questions.includes(frame)) return Infinity;
     const step = this.session.run?.steps.find((step) => step.frame === frame);
+    if (step !== undefined && leavesStage(step)) return Infinity;
     if (step === undefined || step.text === null) return 0;
     // Without a deciding event, a caption appears only at the end of its step.
     if (step.eventAt === undefined) return readingMs(step.text);

@@ -63,6 +63,10 @@ export class Player {
   /** The frame that is on screen, or is being animated to. */
   readonly index: number = $derived(Math.ceil(this.position));
 
+  get reducesMotion(): boolean {
+    return this.options.reducedMotion();
+  }
+
   get lastFrame(): number {
     return this.playable.lastFrame;
   }

@@ -1,4 +1,6 @@
+import type { Excursion } from '#cues/excursion.svelte.ts';
 import type { ProbeValue } from '#lessons/scenario';
+import { leavesStage } from '#lessons/slide';
 import type { QuestionInfo } from '#worker/protocol/index';
 import type { Player } from './player.svelte';
 import type { Guess, Predictions } from './predictions.svelte';
@@ -16,6 +18,8 @@ type Prompt = 'question' | 'guess';
  * The verdict on a guess is no prompt: it stands above the step, and takes no press of its own.
  */
 export class Prompts {
+  /** Set for a document with slides, replays or includes. Their cues come before a question at the same frame. */
+  excursion = $state.raw<Excursion | null>(null);
   private hasQuestions = $state(false);
   /** The command number of the question that is shown in place of its step. */
   private posed = $state<number | null>(null);
@@ -52,9 +56,18 @@ export class Prompts {
       : open;
   });
 
+  /** Whether an excursion covers the stage. A question is about the document's own run. */
+  readonly isCovered: boolean = $derived.by(
+    () => this.excursion?.step !== undefined && this.current === null,
+  );
+
   private readonly isNarrated: boolean = $derived.by(() => {
     const { run, restsAt } = this.session;
-    return run?.steps.some(({ frame, text }) => frame === restsAt && text !== null) === true;
+    return (
+      run?.steps.some(
+        (step) => step.frame === restsAt && (step.text !== null || leavesStage(step)),
+      ) === true
+    );
   });
 
   constructor(
@@ -98,7 +111,9 @@ export class Prompts {
   turn(direction: -1 | 1): boolean {
     // A key can be pressed again before the frame of the last press has arrived.
     if (this.session.wanted !== this.session.restsAt) return false;
-    return direction === 1 ? this.pose() : this.back();
+    const turnsExcursion = (): boolean =>
+      this.current === null && this.excursion?.turn(direction) === true;
+    return direction === 1 ? turnsExcursion() || this.pose() : this.back() || turnsExcursion();
   }
 
   /** Resets the prompts, so that a frame begins with its step's caption again. Call this when the playhead has moved. */

@@ -115,13 +115,17 @@ export class RequestState {
   ): Promise<ResponseTo<Type>> {
     const { partition } = this;
     const isOfPartition = partition !== null && OF_PARTITION.has(request.type);
+    return await this.counting(() =>
+      sendRequest<Type>(this.simulator, isOfPartition ? { partition, ...request } : request),
+    );
+  }
+
+  /** Counts as busy until the work has ended. */
+  async counting<Result>(work: () => Promise<Result>): Promise<Result> {
     this.pending += 1;
     this.isBusy = true;
     try {
-      return await sendRequest<Type>(
-        this.simulator,
-        isOfPartition ? { partition, ...request } : request,
-      );
+      return await work();
     } finally {
       this.pending -= 1;
       this.isBusy = this.pending > 0;

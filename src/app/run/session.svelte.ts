@@ -168,6 +168,11 @@ export class Session {
     return this.requests.attempt(action);
   }
 
+  /** The same for an action whose requests go through another session, but whose result this screen waits for. */
+  busyWith(action: () => Promise<void>): Promise<boolean> {
+    return this.requests.counting(() => this.attempt(action));
+  }
+
   /**
    * Opens a run, with fallbacks that keep the failure on screen. A scenario without the requested position opens at
    * its start. Otherwise the open run stays, or the last run is opened, or else the first scenario.

@@ -176,8 +176,7 @@
       }
       player.stop();
       router.leaveContent();
-      presentation.start();
-      void item;
+      presentation.start({ ...found, step: item });
     });
   }
 

@@ -7,12 +7,13 @@
   import { compact } from '../ui/compact';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
+  import Excursions from './Excursions.svelte';
   import MainDiagram from './MainDiagram.svelte';
   import { isOwn } from '#worker/protocol/run-kind';
 
   /** Fits the stage, or the space-time view, into its part of the frame. */
   const { ending, exercise }: { ending: LessonEnding; exercise: ActiveExercise } = $props();
-  const { session, diagram } = getRunContext();
+  const { session, diagram, prompts } = getRunContext();
   const { run, moment } = $derived(session);
   const phone = new MediaQuery('(width < 700px) and (orientation: portrait)');
   let size = $state.raw({ width: 704, height: 390 });
@@ -24,6 +25,7 @@
   <div
     class="stage"
     data-testid="stage"
+    inert={prompts.isCovered && ending.part === null}
     {@attach observeSize(({ width, height }) => (size = { width, height }))}
   >
     {#if moment === null || run === null}
@@ -40,6 +42,7 @@
       />
     {/if}
   </div>
+  <div hidden={ending.part !== null}><Excursions /></div>
   <!-- A compact window has this in the top bar's menu. -->
   {#if !compact.current && diagram.current === 'space-time'}
     <div class="switch">

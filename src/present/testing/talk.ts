@@ -1,6 +1,7 @@
 import { setImmediate as nextTask } from 'node:timers/promises';
 import { afterEach, beforeEach, onTestFinished, vi } from 'vitest';
 import { createRunContext } from '#app/run/context';
+import type { Session } from '#app/run/session.svelte.ts';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { createUiContext } from '#app/ui/context';
 import { scenarios } from '#content/catalogue';
@@ -8,6 +9,7 @@ import { writeLesson } from '#files/lesson-format';
 import { firstSentence } from '#i18n/words';
 import type { PlaylistItem } from '#lessons/playlist';
 import type { Scenario } from '#lessons/scenario';
+import { documentOfPlaylist } from '#migrations/talk-document';
 import { Presentation } from '../presentation.svelte';
 
 const PAINT_MS = 200;
@@ -35,9 +37,22 @@ export function useTalkClock(): void {
   });
 }
 
+/** Gives the worker a talk or a document, and returns where a presentation from one of its steps begins. */
+export async function openingOf(
+  session: Session,
+  talk: readonly PlaylistItem[] | Scenario,
+  step = 0,
+) {
+  const text = writeLesson(
+    'id' in talk ? talk : documentOfPlaylist({ title: 'Talk', items: talk }),
+  );
+  const { id } = await session.request({ type: 'addLesson', text, name: null, keep: false });
+  return { scenarioId: id, step };
+}
+
 /** Presents a talk from one of its items, or a lesson by its id, in a browser that has the lessons `own`. `press` and `watch` return every picture up to the next rest. */
 export async function talk(
-  items: readonly PlaylistItem[] | string,
+  items: readonly PlaylistItem[] | Scenario | string,
   item = 0,
   own: readonly Scenario[] = [],
 ) {
@@ -68,7 +83,7 @@ export async function talk(
   const presentation = new Presentation(context, ui, 'room', {
     id: 'talk',
     latest: null,
-    opening: isLesson ? null : { playlist: { title: '', items }, item },
+    opening: isLesson ? null : await openingOf(session, items, item),
   });
   onTestFinished(presentation.end);
   /** Every picture until the stage is at rest. The worker takes no time. */
@@ -76,14 +91,14 @@ export async function talk(
     const pictures = [];
     for (;;) {
       do await nextTask();
-      while (pending > 0 || presentation.navigation.isOpening);
+      while (pending > 0 || presentation.navigation.turns.isHeld);
       pictures.push({
         position: session.position,
         pace: player.pace,
         caption: presentation.navigation.question?.ask ?? presentation.sentence,
         headline: firstSentence(presentation.sentence),
       });
-      if (!player.playing) return pictures;
+      if (!player.playing && !presentation.navigation.inset.playing) return pictures;
       vi.advanceTimersByTime(PAINT_MS);
     }
   }

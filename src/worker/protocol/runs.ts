@@ -318,7 +318,7 @@ export interface StepParts {
   readonly slide?: SlideKind;
   /** Its `scenario` is the id under which that scenario opens here. */
   readonly include?: NonNullable<LessonStep['include']>;
-  readonly isReplay?: true;
+  readonly replay?: NonNullable<LessonStep['replay']>;
 }
 
 interface AutomaticStep {

@@ -19,7 +19,7 @@ export function withParts(steps: readonly StepInfo[], scenario: Scenario): reado
       ...(blocks && { blocks: shownBlocks(blocks, scenario) }),
       ...(slide && { slide }),
       ...(include && { include: { ...include, scenario: idOf(include.scenario) } }),
-      ...(replay && { isReplay: true }),
+      ...(replay && { replay }),
     };
   });
 }

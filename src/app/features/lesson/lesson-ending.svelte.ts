@@ -22,9 +22,9 @@ export class LessonEnding {
   );
   readonly atLastStep: boolean = $derived.by(() => {
     const { run, restsAt, lastFrame } = this.context.session;
-    return (
-      run?.kind === 'scenario' && restsAt === lastFrame && this.context.prompts.current === null
-    );
+    const { current, excursion } = this.context.prompts;
+    const isDone = current === null && !excursion?.hasMore(1);
+    return run?.kind === 'scenario' && restsAt === lastFrame && isDone;
   });
   /** The entry that the story shows instead of a step. */
   readonly part: 'takeaway' | 'challenge' | null = $derived.by(() => {
@@ -42,7 +42,11 @@ export class LessonEnding {
   /** The lesson's next command, while the learner is asked to give it on the stage. */
   readonly invitation: Invitation | undefined = $derived.by(() => {
     const { session, player, prompts, diagram } = this.context;
-    const hasPrompt = prompts.current !== null || this.part !== null || this.exercise.task !== null;
+    const hasPrompt =
+      prompts.current !== null ||
+      prompts.isCovered ||
+      this.part !== null ||
+      this.exercise.task !== null;
     if (hasPrompt || diagram.current !== 'stage' || player.playing || player.dragging)
       return undefined;
     const { run, restsAt } = session;

@@ -23,8 +23,12 @@
   const { session, player, story, prompts } = getRunContext();
 
   const label = $derived(back?.label ?? t().backButton);
-  const atStart = $derived(session.restsAt === 0 && prompts.current === null);
-  const atEnd = $derived((session.restsAt ?? -1) >= session.lastFrame);
+  const atStart = $derived(
+    session.restsAt === 0 && prompts.current === null && !prompts.excursion?.hasMore(-1),
+  );
+  const atEnd = $derived(
+    (session.restsAt ?? -1) >= session.lastFrame && !prompts.excursion?.hasMore(1),
+  );
   /** Where the run has yet to be computed, Next runs the clock. */
   const next: StoryButton | undefined = $derived.by(() => {
     if (given !== undefined || prompts.current !== null) return given;

@@ -4,6 +4,7 @@
   import shellTexts from '#texts/shell';
   import { untrack } from 'svelte';
   import { ARTBOARDS } from '../../drawing/layout';
+  import Excursions from '../Excursions.svelte';
   import MainDiagram from '../MainDiagram.svelte';
   import { startSimulator } from '../../run/worker-client';
   import LiveRegion from '../LiveRegion.svelte';
@@ -243,8 +244,11 @@
           {@attach observeSize(resized)}
         >
           {#if moment !== null && stageWidth > 0}
-            <MainDiagram {run} {moment} width={stageWidth} height={stageHeight} {phone} />
+            <div inert={prompts.isCovered}>
+              <MainDiagram {run} {moment} width={stageWidth} height={stageHeight} {phone} />
+            </div>
           {/if}
+          <Excursions />
         </section>
         {#if run.kind === 'tryIt'}
           {const { tryIt } = $derived(run)}
@@ -345,6 +349,7 @@
   }
   /* Its size follows from the room alone: what is drawn in it never moves the rest. */
   .stage {
+    position: relative;
     background: var(--stage);
     flex: 3 1 350px;
     min-width: 0;

@@ -16,12 +16,13 @@
   import ThinTimeline from '../../drawing/timeline/ThinTimeline.svelte';
   import { getRunContext } from '../../run/context';
   import { observeSize } from '../../ui/observe-size';
+  import Excursions from '../Excursions.svelte';
   import type { Embedding } from './embedding.svelte';
   import { projectorLayout } from './projector-layout';
 
   /** An embed that looks like the audience view. Without the caption, the stage fills it. */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
-  const { session, player, caption } = getRunContext();
+  const { session, player, caption, prompts } = getRunContext();
   const { scene } = $derived(embedding);
   const hasCaption = $derived(embedding.has('sentence'));
   let screen = $state.raw<{ width: number; height: number }>(PROJECTOR_STAGE);
@@ -31,21 +32,27 @@
   const { question } = $derived(scene);
 
   const step = $derived.by(() => {
-    const stops = scene.stops.filter(({ asks }) => asks === null);
+    const steps = scene.cues.filter(({ kind }) => kind === 'step');
     const frame = Math.max(Math.floor(session.position), caption.step?.frame ?? 0);
-    const at = reachedStep(stops, frame) ?? 0;
-    return { place: positionText(at, stops.length), name: stops[at]?.step?.name };
+    const at = reachedStep(steps, frame) ?? 0;
+    return { place: positionText(at, steps.length), name: steps[at]?.name };
   });
+  const questions = $derived(
+    scene.cues.flatMap((cue) => (cue.kind === 'question' ? cue.question : [])),
+  );
   const told = $derived(
-    scene.stops.find(({ frame, asks }) => asks !== null && frame >= session.index)?.frame ??
-      Infinity,
+    questions.find(({ askedAt }) => askedAt >= session.index)?.askedAt ?? Infinity,
   );
   const answered = $derived(
-    scene.stops.find(
-      ({ asks }) =>
-        asks !== null && asks.askedAt < session.position && session.position <= asks.answeredAt,
-    )?.asks ?? null,
+    questions.find(
+      ({ askedAt, answeredAt }) => askedAt < session.position && session.position <= answeredAt,
+    ) ?? null,
   );
+  const isCovered = $derived(prompts.isCovered && question === null);
+  const text = $derived.by(() => {
+    if (isCovered) return prompts.excursion?.caption ?? '';
+    return player.pace === 'normal' ? caption.text : firstSentence(caption.text);
+  });
   const lead = $derived.by(() => {
     if (player.pace === 'fast-forward') return t().fastForwarding;
     return answered === null ? '' : answerLine(answered);
@@ -79,6 +86,7 @@
         artboard="slide"
       />
     {/if}
+    <div hidden={!isCovered}><Excursions /></div>
   </section>
   <p class="visually-hidden" aria-live="polite">{question?.ask}</p>
   {#if hasCaption}
@@ -89,7 +97,7 @@
         <CaptionBand {moment} {step}>
           <div class="narration" style:--u="{layout.captionUnit}px">
             <Narration
-              text={player.pace === 'normal' ? caption.text : firstSentence(caption.text)}
+              {text}
               letter={answered === null ? null : letterOf(answered.right)}
               {lead}
               tag="h1"
@@ -113,6 +121,7 @@
     min-height: 0;
   }
   .stage {
+    position: relative;
     flex: 1;
     contain: strict;
   }

@@ -25,7 +25,10 @@
   const asks = $derived(narrates && embedding.asksQuestions);
   const narrated = $derived(session.selection.kind === 'frame');
 
-  const own = $derived(caption.step === null ? null : captionText(caption.text));
+  const own = $derived.by(() => {
+    if (prompts.isCovered) return captionText(prompts.excursion?.caption ?? '');
+    return caption.step === null ? null : captionText(caption.text);
+  });
   const narration = $derived(
     narrated
       ? (own?.explanation ?? '')

@@ -8,15 +8,20 @@
   import { getRunContext } from '../../run/context';
   import lessonEnding from '#texts/lesson-ending';
   import type { Embedding } from './embedding.svelte';
-  import { framesOfStops, stopNumber } from './stops';
+  import { framesOfCues, stopNumber } from './stops';
 
   /** Back, "3 of 9" and Next. A lesson's Try it comes after its last step. */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
-  const { session, player } = getRunContext();
+  const { session, player, prompts } = getRunContext();
 
-  const stops = $derived(framesOfStops(embedding.scene.stops));
-  const atStart = $derived(run.kind !== 'tryIt' && session.position === stops[0]);
-  const hasStepsLeft = $derived(run.kind !== 'tryIt' && session.position < (stops.at(-1) ?? 0));
+  const stops = $derived(framesOfCues(embedding.scene.cues));
+  const atStart = $derived(
+    run.kind !== 'tryIt' && session.position === stops[0] && !prompts.excursion?.hasMore(-1),
+  );
+  const hasStepsLeft = $derived(
+    run.kind !== 'tryIt' &&
+      (session.position < (stops.at(-1) ?? 0) || prompts.excursion?.hasMore(1) === true),
+  );
   const isTryItNext = $derived(
     !hasStepsLeft &&
       run.kind !== 'tryIt' &&

@@ -180,7 +180,7 @@ export class Embedding {
     const { scene } = this;
     const direction = press === 'next' ? 1 : -1;
     const isJump = press === 'first' || press === 'last';
-    if (isJump) scene.jumpTo(scene.stops.at(press === 'first' ? 0 : -1));
+    if (isJump) scene.jumpTo(scene.cues.at(press === 'first' ? 0 : -1));
     const leaves = !isJump && !scene.go(direction);
     this.reportEnds({ isAnswer: true });
     if (leaves) this.host.tell({ type: 'leave', direction });

@@ -241,7 +241,7 @@ describe('a scene', () => {
 
   test('does not end on a question about a step that it leaves out', async () => {
     const { embedding } = await scene('&from=crash&to=unavailable&clicker=1');
-    expect(embedding.scene.stops.map(({ step }) => step?.label)).toEqual(['crash', 'unavailable']);
+    expect(embedding.scene.cues.map(({ label }) => label)).toEqual(['crash', 'unavailable']);
   });
 
   test.each([

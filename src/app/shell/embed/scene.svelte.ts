@@ -1,5 +1,7 @@
-import { Movement } from '#present/movement.svelte.ts';
-import { stopFrom, stopsOf, type PresentationPosition, type Stop } from '#cues/stops';
+import type { RunCue } from '#cues/cue';
+import { Cursor } from '#cues/cursor.svelte.ts';
+import { cuesOfRun } from '#cues/list';
+import { Movement } from '#cues/movement.svelte.ts';
 import type { QuestionInfo } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import { WHOLE_RUN, type FrameRange } from './step-range';
@@ -17,19 +19,17 @@ export class EmbeddedScene {
   readonly range: FrameRange = $derived.by(() =>
     this.context.session.run?.kind === 'tryIt' ? WHOLE_RUN : this.lessonRange,
   );
-  readonly stops: readonly Stop[] = $derived.by(() => {
+  readonly cues: readonly RunCue[] = $derived.by(() => {
     const { run } = this.context.session;
     if (run === null || run.kind === 'tryIt') return [];
     const { first, last } = this.range;
-    const stops = stopsOf({
-      steps: run.steps,
-      questions: this.asksQuestions() ? run.questions : [],
-    })
+    const questions = this.asksQuestions() ? run.questions : [];
+    return cuesOfRun({ ...run, questions }, first).filter(
       // A question at the last step is about a step that is not shown.
-      .filter(({ frame, asks }) => frame >= first && (asks?.answeredAt ?? frame) <= last);
-    const hasStart = stops.some(({ frame, asks }) => frame === first && asks === null);
-    return hasStart ? stops : [{ frame: first, step: null, asks: null, answers: null }, ...stops];
+      (cue) => (cue.kind === 'question' ? cue.question.answeredAt : cue.frame) <= last,
+    );
   });
+  private readonly cursor = new Cursor(() => this.cues);
   /** The question that a press has put on screen. */
   readonly question: QuestionInfo | null = $derived.by(() => {
     const { session, player } = this.context;
@@ -40,44 +40,51 @@ export class EmbeddedScene {
     private readonly context: RunContext,
     private readonly asksQuestions: () => boolean,
   ) {
-    this.movement = new Movement(context);
+    this.movement = new Movement(context, () => this.cues);
   }
 
-  /** The position that was asked for last, so that a press during a movement counts from that movement's end. */
-  private get place(): PresentationPosition {
+  /** The cue that a press leads to. It counts from where the playhead is going, which the host can change too. */
+  private towards(direction: -1 | 1): RunCue | undefined {
     const { session, player, prompts } = this.context;
     const frame = player.target;
     const isPosed = prompts.current === 'question' && session.restsAt === frame;
-    return { frame, asking: isPosed || this.asked?.askedAt === frame };
+    const asks = isPosed || this.asked?.askedAt === frame;
+    const reached = this.cues.findLast(
+      (cue) => cue.frame < frame || (cue.frame === frame && (asks || cue.kind === 'step')),
+    );
+    const isAtIt = reached?.frame === frame;
+    return direction === -1 && !isAtIt ? reached : this.cursor.towards(direction, reached);
   }
 
   /** Whether a press in this direction stays within the scene. */
   canGo(direction: -1 | 1): boolean {
-    return stopFrom(this.stops, this.place, direction) !== null;
+    const hasMore = this.context.prompts.excursion?.hasMore(direction) === true;
+    return hasMore || this.towards(direction) !== undefined;
   }
 
-  /** One press. Returns false if there is no stop left. */
+  /** One press. Returns false if there is no cue left. */
   go(direction: -1 | 1): boolean {
-    const { place } = this;
-    const stop = stopFrom(this.stops, place, direction);
-    if (stop === null) return false;
-    const isOnTheWay = this.asked?.askedAt === place.frame && this.question === null;
-    if (direction === -1) this.jumpTo(stop);
+    const { prompts, player } = this.context;
+    if (prompts.isCovered && this.asked === null && prompts.excursion?.turn(direction)) return true;
+    const cue = this.towards(direction);
+    if (cue === undefined) return false;
+    const isOnTheWay = this.asked?.askedAt === player.target && this.question === null;
+    if (direction === -1) this.jumpTo(cue);
     // A question appears only at rest, and an early press must not skip it.
     else if (isOnTheWay) this.movement.hurry();
     else {
-      this.asked = stop.asks;
-      this.movement.playTo(stop.frame, { asks: stop.asks !== null });
+      this.asked = cue.kind === 'question' ? cue.question : null;
+      this.movement.playTo(cue.frame);
     }
     return true;
   }
 
-  readonly jumpTo = (stop: Stop | undefined): void => {
-    if (stop === undefined) return;
+  readonly jumpTo = (cue: RunCue | undefined): void => {
+    if (cue === undefined) return;
     const { prompts } = this.context;
-    if (prompts.current === 'question' && stop.asks === null) prompts.turn(-1);
-    this.asked = stop.asks;
-    this.movement.jumpTo(stop.frame);
+    if (prompts.current === 'question' && cue.kind === 'step') prompts.turn(-1);
+    this.asked = cue.kind === 'question' ? cue.question : null;
+    this.movement.jumpTo(cue.frame);
   };
 
   /** Keeps the playhead in the range, whatever has moved it. Call this when it has moved, started or stopped. */

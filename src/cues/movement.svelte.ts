@@ -1,12 +1,25 @@
 import type { RunContext } from '#app/run/context';
 import { JUST_STARTED, STILL_MS } from '#app/run/pacing';
+import type { Leg } from '#app/run/run-player.svelte.ts';
 import { SLIDER_MAX, stepSlider } from '#app/run/step-slider';
-import { legsOf, longestMovementMs, type Span } from './legs';
-import { stopsOf } from '#cues/stops';
-import type { MovementState } from './window-messages';
+import type { Way } from './cue';
 
-/** How long the caption of an omitted step stays before a question takes its place. */
-const BEFORE_QUESTION_MS = 3_000;
+/** For what is left of a movement when the presenter presses again. */
+const CATCH_UP_MS = 500;
+const REWIND_MS = 1_200;
+
+/** The way between two cues that the audience sees in a row. */
+interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface MovementState extends Span {
+  /** The position from which it was played; null after a pause or scrubbing. */
+  readonly start: number | null;
+  /** Tells one replay from the next. */
+  readonly replays: number;
+}
 
 /** The last movement on a presentation's stage, which can be played, paused, scrubbed and replayed. */
 export class Movement {
@@ -28,7 +41,11 @@ export class Movement {
   );
   readonly isEmpty: boolean = $derived(this.span.from === this.span.to);
 
-  constructor(private readonly context: Pick<RunContext, 'session' | 'player'>) {}
+  /** `ways` are those of the cues that follow each other in the run on screen. */
+  constructor(
+    private readonly context: Pick<RunContext, 'session' | 'player'>,
+    private readonly ways: () => readonly Way[],
+  ) {}
 
   /** Null after a jump, and once another run has been opened. */
   get state(): MovementState | null {
@@ -49,12 +66,12 @@ export class Movement {
     return this.isPaused ? this.span.to : this.context.player.target;
   }
 
-  playTo(to: number, { asks = false } = {}): void {
+  playTo(to: number): void {
     const { target } = this;
     if (to === target) return;
     const start = this.context.session.wanted;
     const span = to > target ? { from: target, to } : this.spanTo(to);
-    this.play({ ...span, start, asks, replays: 0 });
+    this.play({ ...span, start, replays: 0 });
   }
 
   /** Fast-forwards what is left. */
@@ -64,7 +81,6 @@ export class Movement {
       from: target,
       to: target,
       start: this.context.session.wanted,
-      asks: false,
       replays: 0,
     });
   }
@@ -88,8 +104,8 @@ export class Movement {
 
   /** Outside this movement, the one that leads through the position takes its place. */
   scrubTo(position: number): void {
-    const { run, lastFrame } = this.context.session;
-    const to = stopsOf(run).find(({ frame }) => frame >= position)?.frame ?? lastFrame;
+    const { lastFrame } = this.context.session;
+    const to = this.ways().find(({ frame }) => frame >= position)?.frame ?? lastFrame;
     const isWithin = this.span.from < position && position <= this.span.to;
     this.restAt(position, isWithin ? this.span : this.spanTo(to));
   }
@@ -113,12 +129,16 @@ export class Movement {
   }
 
   private spanTo(to: number): Span {
-    const before = stopsOf(this.context.session.run).findLast(({ frame }) => frame < to);
-    return { from: before?.frame ?? 0, to };
+    const before = this.ways().findLast(({ frame }) => frame < to)?.frame ?? 0;
+    return { from: this.wayTo(to)?.from ?? before, to };
+  }
+
+  private wayTo(to: number): Way | undefined {
+    return this.ways().find(({ from, frame }) => frame === to && from < to);
   }
 
   private get resting(): MovementState {
-    return { asks: false, replays: 0, ...this.span, start: null };
+    return { replays: 0, ...this.span, start: null };
   }
 
   private restAt(position: number, { from, to } = this.span): void {
@@ -132,17 +152,24 @@ export class Movement {
   }
 
   private play(state: MovementState, start = state.start ?? state.from): void {
-    const { session, player } = this.context;
-    const { run, catalogue } = session;
-    const steps = run?.steps.map(({ frame }) => frame) ?? [];
-    const legs = legsOf({ ...state, start }, steps, {
-      leastMs: state.asks && steps.includes(state.to) ? BEFORE_QUESTION_MS : 0,
-      mostMs: longestMovementMs(run, catalogue),
-    });
+    const legs = this.legsOf(state, start);
     // A replay first rests on its start, which is all that reduced motion shows of the way.
     const isReplay = state.replays > 0 && start === state.from + JUST_STARTED;
     const still = { frame: start, pace: 'normal', leastMs: STILL_MS, mostMs: STILL_MS } as const;
     this.state = state;
-    player.playLegs(start, isReplay ? [still, ...legs] : legs);
+    this.context.player.playLegs(start, isReplay ? [still, ...legs] : legs);
+  }
+
+  /** The cue's own legs, as far as they lie ahead. A span that leads backwards first rewinds to where its last step begins. */
+  private legsOf({ from, to }: Span, start: number): readonly Leg[] {
+    const own = (from < to ? this.wayTo(to)?.legs : undefined) ?? [];
+    const last = own.at(-1) ?? { frame: to, pace: 'normal', leastMs: 0, mostMs: Infinity };
+    if (start > to) {
+      const frame = Math.min(to, from + JUST_STARTED);
+      return [{ frame, pace: 'rewind', leastMs: 0, mostMs: REWIND_MS }, last];
+    }
+    const catchUp: Leg = { frame: from, pace: 'fast-forward', leastMs: 0, mostMs: CATCH_UP_MS };
+    const omitted = own.slice(0, -1).filter(({ frame }) => frame > Math.max(from, start));
+    return [...(start < from ? [catchUp] : []), ...omitted, last];
   }
 }
