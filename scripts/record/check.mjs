@@ -62,8 +62,8 @@ export async function checkScreenshots(site, options, signal) {
 
 /** A scenario's first reference shows the answer to its first question, or else its last frame. */
 async function newReference(stage, id) {
-  const { questions, frames } = await stage.open(id);
-  return { name: id, scenario: id, position: questions[0]?.answeredAt ?? frames.length - 1 };
+  await stage.open(id);
+  return { name: id, scenario: id, position: await stage.answerFrame() };
 }
 
 async function screenshotOf(stage, { name, scenario, position, theme = 'light' }) {

@@ -43,10 +43,6 @@ async function record({ root, page, encoder, importTypeScript }, args, resolveNa
   const stop = new AbortController();
   try {
     const names = await resolveNames(options.scenarios);
-    if (options.join && !options.course && names.playlist === null)
-      throw new Error(
-        `--join needs --course or one playlist, and “${options.scenarios[0]}” is not a playlist`,
-      );
     const files = options.check ? names.subjects.filter((one) => typeof one !== 'string') : [];
     if (files.some((one) => one.tryAt)) throw new Error('--check takes no Try it');
     if (files.length > 0) throw new Error('--check takes no run files');

@@ -1,11 +1,13 @@
 import { accessSync, constants, statSync } from 'node:fs';
-import { readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
-import type { Sending } from '#files/outgoing';
+import { exportFormats, type ExportOption, type Maker } from '#files/export-formats';
 import { fitsSingleFile, withSubject } from '#files/single-file';
-import { LANGUAGE_CODES, languageOfTag } from '#i18n/languages';
+import { LANGUAGE_CODES, languageOfTag, type Language } from '#i18n/languages';
 import { singleFilePath } from '#input/single-file-path';
 import { exportSubjectOf, talkIds } from './export-subject';
+import { resolveNames } from './record';
 import {
   CliError,
   codeOf,
@@ -17,65 +19,90 @@ import {
   type Subcommand,
 } from './subcommand';
 
-interface Format {
-  readonly summary: string;
-  /** The file's content. Throws CliError. */
-  make(
-    request: Omit<DeckRequest, 'format'>,
-    sending: Sending,
-    context: Context,
-  ): Promise<string | Uint8Array>;
+interface Request {
+  /** What is exported, as the command line names it. */
+  readonly name: string;
+  readonly extension: string;
+  readonly lang: Language;
+  readonly theme: 'light' | 'dark';
+  readonly withNotes: boolean;
+  readonly hasClips: boolean;
+  readonly length: string | undefined;
 }
 
-/** The formats, by the extension of `--out`. */
-const FORMATS: Readonly<Record<string, Format>> = {
-  '.html': {
-    summary:
-      'The simulator in one file, which needs no network. It has no side tools, and so no drill',
-    async make({ subject, lang }, sending, { installation }) {
-      if (!fitsSingleFile(subject))
-        throw new CliError('This run is too large for an HTML file.', EXIT.failed);
-      const path = join(await installation.singleFileFolder(), singleFilePath(lang));
-      return await withSubject(await readFile(path, 'utf8'), subject, sending);
-    },
+/** Each returns the file's content, and throws CliError. */
+const MAKERS: Partial<Record<Maker, (request: Request, context: Context) => Promise<string | Uint8Array>>> = {
+  async page({ name, lang, withNotes }, context) {
+    const subject = await exportSubjectOf(name, context);
+    if (!fitsSingleFile(subject))
+      throw new CliError('This run is too large for an HTML file.', EXIT.failed);
+    const path = join(await context.installation.singleFileFolder(), singleFilePath(lang));
+    return await withSubject(await readFile(path, 'utf8'), subject, { withNotes });
   },
-  '.pptx': deckFormat('pptx', 'A slide for each press, with editable text, notes and a clip'),
-  '.pdf': deckFormat('pdf', 'A 16:9 page for each press'),
-};
-const EXTENSIONS = Object.keys(FORMATS).join(' or ');
 
-function deckFormat(format: DeckRequest['format'], summary: string): Format {
-  return {
-    summary,
-    async make(request, _sending, context) {
-      const recorder = await context.installation.loadRecorder();
-      const { content, warnings } = await recorder
-        .exportDeck({ ...request, format })
-        .catch((error: unknown) => {
-          throw new CliError((error as Error).message, EXIT.failed);
-        });
-      for (const warning of warnings) context.warn(`isrscope: ${warning}`);
-      return content;
-    },
-  };
+  async deck({ name, extension, lang, theme, hasClips }, context) {
+    const subject = await exportSubjectOf(name, context);
+    const recorder = await context.installation.loadRecorder();
+    const format = extension as DeckRequest['format'];
+    const { content, warnings } = await recorder
+      .exportDeck({ subject, format, lang, theme, hasClips })
+      .catch((error: unknown) => {
+        throw new CliError((error as Error).message, EXIT.failed);
+      });
+    for (const warning of warnings) context.warn(`isrscope: ${warning}`);
+    return content;
+  },
+
+  async video({ name, extension, lang, theme, length }, context) {
+    const names = await resolveNames([name], context);
+    const recorder = await context.installation.loadRecorder();
+    const out = await mkdtemp(join(tmpdir(), 'isrscope-export-'));
+    const gif = extension === 'gif' && { size: '640x360', fps: '10' };
+    const options = { format: extension, out, lang, theme, ...gif, ...(length && { length }) };
+    const args = Object.entries(options).map(([option, value]) => `--${option}=${value}`);
+    try {
+      const code = await recorder.record(args, () => Promise.resolve(names));
+      const file = (await readdir(out)).find((each) => each.endsWith(`.${extension}`));
+      if (file === undefined) throw new CliError('No video was written.', code || EXIT.failed);
+      return await readFile(join(out, file));
+    } finally {
+      await rm(out, { recursive: true, force: true });
+    }
+  },
+};
+
+const FORMATS = exportFormats.filter(({ madeAs }) => madeAs in MAKERS);
+const FLAGS = {
+  notes: 'notes',
+  dark: 'dark',
+  clips: 'no-clips',
+  length: 'length',
+} as const satisfies Record<ExportOption, string>;
+
+function extensionsOf(formats: typeof FORMATS, separator = ' or '): string {
+  return formats.flatMap(({ extensions }) => extensions.map((each) => `.${each}`)).join(separator);
+}
+
+function extensionsWith(option: ExportOption): string {
+  return extensionsOf(FORMATS.filter(({ options }) => options.includes(option)));
 }
 
 export const subcommand: Subcommand = {
-  help: () => `Saves a talk, a lesson or a run as one file.
+  help: () => `Saves a talk, a lesson, a run or a comparison as one file.
 
   TALK         A ready-made talk: ${talkIds()}
   SCENARIO     A scenario's id. isrscope run --list prints them
+  COMPARISON   The end of its URL, such as kips/lost-record
   FILE, LINK   A playlist, lesson or run file, a link that carries one, or - for the standard input
   --out NAME   The file to write. Its extension chooses the format:
-${Object.entries(FORMATS)
-  .map(([extension, { summary }]) => `               ${extension.padEnd(7)}${summary}`)
-  .join('\n')}
+${FORMATS.map((format) => `               ${extensionsOf([format], ' ').padEnd(17)}${format.help ?? ''}`).join('\n')}
   --lang CODE  ${LANGUAGE_CODES.join(' or ')} (en)
-  --notes      Put your talk's speaker notes into an HTML file. A .pptx always has them, and a .pdf never
-  --dark       Dark slides, for .pptx and .pdf
+  --notes      Put your speaker notes into an HTML file. A .pptx always has them, and a .pdf never
+  --dark       The dark theme, for ${extensionsWith('dark')}
   --no-clips   A .pptx with only the pictures at rest, which takes seconds instead of minutes
+  --length N   A video's target length in seconds. No caption gets less time than it takes to read
 
-.pptx and .pdf need Playwright, and Chrome, Edge or Chromium. A slide that links to a route, such as #/drills, keeps its
+All but .html need Playwright, and Chrome, Edge or Chromium. A slide that links to a route, such as #/drills, keeps its
 link only if SITE_URL names a hosted copy.
 
 Exits with 1 if the file cannot be made or written, or if the input is Markdown with a failed expectation, and with 2 if the input
@@ -85,31 +112,39 @@ cannot be read.`,
     const { values, positionals } = parseOptions(args, {
       out: { type: 'string' },
       lang: { type: 'string', default: 'en' },
-      notes: { type: 'boolean', default: false },
-      dark: { type: 'boolean', default: false },
-      'no-clips': { type: 'boolean', default: false },
+      notes: { type: 'boolean' },
+      dark: { type: 'boolean' },
+      'no-clips': { type: 'boolean' },
+      length: { type: 'string' },
     });
     const { out, lang } = values;
     const [name] = positionals;
     if (name === undefined || positionals.length > 1)
-      throw new UsageError('Name one talk, scenario, file or link.');
+      throw new UsageError('Name one talk, scenario, comparison, file or link.');
     if (out === undefined) throw new UsageError('Name the file to write with --out.');
-    const format = FORMATS[extname(out).toLowerCase()];
-    if (format === undefined)
-      throw new UsageError(`--out is “${out}”, but must end with ${EXTENSIONS}.`);
+    const extension = extname(out).slice(1).toLowerCase();
+    const format = FORMATS.find(({ extensions }) => extensions.includes(extension));
+    const make = format && MAKERS[format.madeAs];
+    if (format === undefined || make === undefined)
+      throw new UsageError(`--out is “${out}”, but must end with ${extensionsOf(FORMATS)}.`);
     const language = languageOfTag(lang);
     if (language === null)
       throw new UsageError(`--lang is “${lang}”, but must be ${LANGUAGE_CODES.join(' or ')}.`);
-    if (format === FORMATS['.html'] && (values.dark || values['no-clips']))
-      throw new UsageError('--dark and --no-clips do not apply to an HTML file.');
-    if (format === FORMATS['.pdf'] && values.notes)
-      throw new UsageError('A PDF has no notes. Use --notes with .html, or export a .pptx.');
+    // A PowerPoint file has its notes anyway.
+    const allowed = [...format.options, ...(format.name === 'pptx' ? ['notes'] : [])];
+    for (const [option, flag] of Object.entries(FLAGS))
+      if (values[flag] !== undefined && !allowed.includes(option))
+        throw new UsageError(
+          `--${flag} does not apply to .${extension}, only to ${extensionsWith(option as ExportOption)}.`,
+        );
+    const { length } = values;
+    if (length !== undefined && !(Number(length) >= 1))
+      throw new UsageError(`--length is “${length}”, but must be a number of seconds, such as 90.`);
     if (isSameFile(name, out))
       throw new UsageError(`--out is the input “${name}”. Choose another name.`);
-    const subject = await exportSubjectOf(name, context);
     const theme = values.dark ? 'dark' : 'light';
-    const request = { subject, lang: language, theme, hasClips: !values['no-clips'] } as const;
-    await write(out, () => format.make(request, { withNotes: values.notes }, context));
+    const choices = { theme, withNotes: values.notes === true, hasClips: !values['no-clips'], length } as const;
+    await write(out, () => make({ name, extension, lang: language, ...choices }, context));
     await context.print(`Wrote ${out} (${(statSync(out).size / 1e6).toFixed(1)} MB)`);
     return EXIT.ok;
   },

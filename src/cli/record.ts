@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
-import { linkRouteOf } from '#files/link-route';
+import { comparisonHashOf, linkRouteOf } from '#files/link-route';
 import links from '#texts/links';
+import { writeLesson } from '#files/lesson-format';
 import { readAs, type Source } from '#files/read-file';
 import { fileNameOf } from '#i18n/file-name';
-import { isSlide } from '#lessons/playlist';
+import { documentOfPlaylist } from '#migrations/talk-document';
 import type { Scenario } from '#lessons/scenario';
 import { readTryPosition, TRY_LABEL } from '#input/try-position';
 import { optionsOf } from '#lessons/try-it/try-it';
@@ -13,20 +14,16 @@ import { checkProblems, inputOf, playablesIn, replay, type Playable } from './so
 import {
   CliError,
   type Context,
-  type PlaylistToJoin,
   type ResolvedNames,
   type RunToRecord,
   type Subcommand,
   type TryToRecord,
 } from './subcommand';
 
-/** The end of a comparison's URL. A file in a folder of the same name has an extension that no comparison has. */
-const COMPARISON = /^(#\/)?(kips|versus|compare)\/(?!.*\.json$)/;
-
 export const subcommand: Subcommand = {
   async help({ installation }) {
     const { OPTIONS_HELP } = await installation.loadRecorder();
-    return `Records a video of each scenario, run file, lesson file or link, and of each scenario in a talk. Without a name, it records all
+    return `Records a video of each scenario, talk, run file, lesson file or link. Without a name, it records all
 scenarios. A comparison is named by the end of its URL, such as kips/lost-record or versus/promotion.
 A Try it is named by its link, or as LESSON/try or LESSON/try-VALUE-OPTION. Its video moves the slider from end to end.
 Each video comes with subtitles (ID.vtt), chapters (ID.chapters.vtt, and ID.chapters.txt for video sites), ID.thumbnail.png, a poster and a transcript.
@@ -51,14 +48,13 @@ interface Whole {
 
 const idOf = (subject: Subject): string => (typeof subject === 'string' ? subject : subject.id);
 
-async function resolveNames(names: readonly string[], context: Context): Promise<ResolvedNames> {
+export async function resolveNames(names: readonly string[], context: Context): Promise<ResolvedNames> {
   const subjects: Subject[] = [];
   const taken = new Set<string>();
-  let playlist: PlaylistToJoin | null = null;
   for (const name of names) {
-    const route = linkRouteOf(name);
-    if (route?.kind === 'comparison' || COMPARISON.test(name)) {
-      subjects.push(route?.hash ?? name);
+    const hash = comparisonHashOf(name);
+    if (hash !== null) {
+      subjects.push(hash);
       continue;
     }
     const { base, tryAt, namedAt } = splitPosition(name);
@@ -67,13 +63,11 @@ async function resolveNames(names: readonly string[], context: Context): Promise
     for (const playable of await playablesIn(input, context))
       wholes.push(await wholeOf(playable, taken, context));
     if (tryAt !== null) subjects.push(...wholes.map((whole) => namedTry(whole, tryAt, namedAt)));
-    else if ('source' in input && input.source.kind === 'playlist') {
-      const listed = resolvePlaylist(input.source, wholes);
-      subjects.push(...listed.subjects);
-      if (names.length === 1) playlist = listed.playlist;
-    } else subjects.push(...wholes.map(({ subject }) => subject));
+    else if ('source' in input && input.source.kind === 'playlist')
+      subjects.push(talkOf(input.source, taken));
+    else subjects.push(...wholes.map(({ subject }) => subject));
   }
-  return { subjects, playlist };
+  return { subjects };
 }
 
 /** The position of a Try it at the end of a link or a name, and what names its lesson. */
@@ -100,15 +94,8 @@ async function wholeOf(playable: Playable, taken: Set<string>, context: Context)
     'lesson' in playable
       ? (['lesson', playable.lesson] as const)
       : (['run', playable.run] as const);
-  const title = source.name?.replace(/(\.isrscope|\.lesson)?\.\w+$/, '') ?? content.title;
-  // The suffix keeps the video from replacing that of a scenario with the same name.
-  let id = fileNameOf(title, kind);
-  // Nor may the transcript, ID.md, replace the lesson itself.
-  const isTaken = (): boolean => taken.has(id) || `${id}.md` === source.name?.toLowerCase();
-  for (let count = 2; isTaken(); count += 1) id = fileNameOf(title, `${count}.${kind}`);
-  taken.add(id);
   const file = {
-    id,
+    id: idOfFile(source, content.title, kind, taken),
     name: source.name,
     text: source.text,
     ...(link === undefined ? {} : { code: link.code }),
@@ -117,6 +104,17 @@ async function wholeOf(playable: Playable, taken: Set<string>, context: Context)
   return 'lesson' in playable
     ? { subject: { ...file, isLesson: true }, scenario: playable.lesson }
     : { subject: file, scenario: null };
+}
+
+/** The suffix `kind` keeps the video from replacing that of a scenario with the same name. */
+function idOfFile({ name }: Source, title: string, kind: string, taken: Set<string>): string {
+  const stem = name?.replace(/(\.isrscope|\.lesson|\.playlist)?\.\w+$/, '') ?? title;
+  let id = fileNameOf(stem, kind);
+  // Nor may the transcript, ID.md, replace the lesson itself.
+  const isTaken = (): boolean => taken.has(id) || `${id}.md` === name?.toLowerCase();
+  for (let count = 2; isTaken(); count += 1) id = fileNameOf(stem, `${count}.${kind}`);
+  taken.add(id);
+  return id;
 }
 
 /** Null unless the label is a position of the lesson's Try it. Positions that differ only in the slider share a video. */
@@ -139,26 +137,9 @@ function namedTry(whole: Whole, label: string, namedAt: string): Subject {
   throw new CliError(`“${idOf(subject)}” has no Try it. Leave out “/${label}” to record its run.`);
 }
 
-/** Each scenario and each Try it once, at its first item, between the slides. */
-function resolvePlaylist(source: Source, wholes: readonly Whole[]): ResolvedNames {
-  const { title, items } = readAs('playlist', source);
-  const subjects: Subject[] = [];
-  const chapters: PlaylistToJoin['chapters'][number][] = [];
-  let section: string | null = null;
-  let slides = 0;
-  for (const item of items) {
-    if (isSlide(item)) {
-      if (item.slide === 'section') section = item.heading.trim() || null;
-      slides += 1;
-      chapters.push({ id: `slide-${slides}`, section: null, slide: item });
-      continue;
-    }
-    const whole = wholes.find(({ scenario }) => scenario?.id === item.scenarioId);
-    const subject = whole && (tryOf(whole, item.beat) ?? whole.subject);
-    if (subject === undefined || chapters.some(({ id }) => id === idOf(subject))) continue;
-    subjects.push(subject);
-    chapters.push({ id: idOf(subject), section });
-  }
-  const stem = source.name?.replace(/(\.playlist)?\.\w+$/, '') ?? title;
-  return { subjects, playlist: { id: fileNameOf(stem, 'playlist'), title, chapters } };
+function talkOf(source: Source, taken: Set<string>): RunToRecord {
+  const playlist = readAs('playlist', source);
+  const text = writeLesson(documentOfPlaylist(playlist));
+  const id = idOfFile(source, playlist.title, 'playlist', taken);
+  return { id, name: null, text, isLesson: true };
 }

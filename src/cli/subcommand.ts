@@ -1,6 +1,5 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import type { Tool } from '#input/tool';
-import type { PlaylistSlide } from '#lessons/playlist';
 import type { ExportSubject } from '#files/single-file';
 import type { Language } from '#i18n/languages';
 
@@ -55,19 +54,6 @@ export interface DeckRequest {
 export interface ResolvedNames {
   /** A string is a scenario's id or the end of a comparison's URL. */
   readonly subjects: readonly (string | RunToRecord | TryToRecord)[];
-  /** Null unless the only name is a playlist. */
-  readonly playlist: PlaylistToJoin | null;
-}
-
-/** How the videos of a playlist's scenarios and slides are joined. Each `id` is the stem of a video's file name. */
-export interface PlaylistToJoin {
-  readonly id: string;
-  readonly title: string;
-  readonly chapters: readonly {
-    readonly id: string;
-    readonly section: string | null;
-    readonly slide?: PlaylistSlide;
-  }[];
 }
 
 /** A run file or a lesson file for the recorder. `id` is the stem of the video's file name. */

@@ -37,6 +37,17 @@ export function linkRouteOf(text: string): LinkRoute | null {
   return kind === null ? null : { hash, given, kind, page, id };
 }
 
+/** A file in a folder with a comparison's name has an extension that no comparison has. */
+const COMPARISON = /^(?:#\/)?((?:kips|versus|compare)\/(?!.*\.(?:json|md)$).*)/;
+
+/** The hash of the comparison that a link or the end of one names, such as `kips/lost-record`; null for any other text. */
+export function comparisonHashOf(text: string): string | null {
+  const route = linkRouteOf(text);
+  if (route?.kind === 'comparison') return route.hash;
+  const [, name] = COMPARISON.exec(text) ?? [];
+  return name === undefined ? null : `#/${name}`;
+}
+
 function kindOf(page: string, id: string): LinkRoute['kind'] | null {
   const carried = toolRoute(page)?.link?.carries;
   if (carried === 'settings') return 'toolSettings';

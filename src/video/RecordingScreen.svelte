@@ -1,7 +1,7 @@
 <script lang="ts">
   import { Stage } from '#app/drawing/index';
   import { Recording } from './recording.svelte';
-  import SubjectFrame from './SubjectFrame.svelte';
+  import VideoFrame from './VideoFrame.svelte';
   import { getRunContext } from '#app/run/context';
 
   /** The page as the recorder sees it: the window is one frame of the video. */
@@ -13,7 +13,7 @@
 
 <main>
   {#if recording.shown !== undefined}
-    <SubjectFrame content={recording.shown} />
+    <VideoFrame content={recording.shown} />
   {:else if session.moment !== null}
     <Stage moment={session.moment} {...recording.size} />
   {/if}

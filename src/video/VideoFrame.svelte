@@ -1,13 +1,12 @@
 <script lang="ts">
   import { figureWording } from '#present/figure-wording';
   import t from '#texts/video';
-  import type { PlayingAxis } from '#engine/frame-times';
-  import type { RunInfo } from '#worker/protocol/index';
-  import type { VideoFrameState } from './layout/frames';
-  import type { FrameFormat } from './layout/size';
-  import type { VideoScript } from './layout/script';
-  import type { Moment } from '#app/run/moment';
-  import { captionArea, paddingOf, STAGE_ABOVE_QUESTION, stageArea } from './layout/stage-area';
+  import type { FrameContent } from './subject';
+  import { paragraph } from '#i18n/words';
+  import { linesOf } from '#lessons/slide';
+  import ComparisonSlide from '#app/features/compare/ComparisonSlide.svelte';
+  import TextSlide from '#present/TextSlide.svelte';
+  import { captionArea, freeSize, paddingOf, STAGE_ABOVE_QUESTION, stageArea } from './layout/stage-area';
   import { Stage } from '#app/drawing/index';
   import { captionText } from '#app/drawing/layout';
   import { beforeAnswers } from '#app/run/unanswered';
@@ -15,49 +14,27 @@
   import AudienceQuestion from '#present/AudienceQuestion.svelte';
   import CaptionBand from '#present/CaptionBand.svelte';
   import Narration from '#present/Narration.svelte';
-  import type { ChartedTry } from '#app/features/try-it/figure-data';
   import TryFigure from '#app/features/try-it/TryFigure.svelte';
   import { FIGURE, FIGURE_STAGE } from '#app/features/try-it/layout/figure';
-  import { captionHeadingOf } from './caption-heading';
-  import VideoCard from './VideoCard.svelte';
 
   /**
    * One video frame: the stage, the timeline and the caption, without controls. It depends only on its props and not on
    * the window size, because it is both captured in a window and rendered without one.
    */
-  interface Props extends FrameFormat {
-    readonly run: RunInfo | null;
-    /** Null before the run is open. */
-    readonly moment: Moment | null;
-    readonly playing?: PlayingAxis | undefined;
-    readonly charted?: ChartedTry | undefined;
-    readonly shown: VideoFrameState;
-    readonly scenario: VideoScript['scenario'] | null;
-  }
-  const {
-    run,
-    moment: given,
-    playing,
-    charted,
-    shown,
-    scenario,
-    width,
-    height,
-    shows,
-  }: Props = $props();
+  const { content }: { content: FrameContent } = $props();
+  const { run = null, playing, charted, compared, headline, shown, scenario } = $derived(content);
+  const { width, height, shows } = $derived(content);
 
   const { words, camera = { x: 0, y: 0, width: 1, height: 1 } } = $derived(shown);
   const room = $derived(stageArea({ width, height }, run));
   /** In a vertical frame, a Try it's chart is below the stage. */
   const chartHeight = $derived(room.phone && charted !== undefined ? Math.round(height / 4) : 0);
-  const wording = $derived(figureWording(scenario?.id ?? null));
+  const wording = $derived(figureWording(run?.scenarioId ?? null));
   const PANEL_WIDTH = FIGURE.width - FIGURE_STAGE.width;
-  const question = $derived(
-    words.kind === 'question'
-      ? (run?.questions.find(({ askedAt }) => askedAt === words.at) ?? null)
-      : null,
+  const question = $derived(words.kind === 'question' ? words.question : null);
+  const moment = $derived(
+    content.moment ? beforeAnswers(content.moment, run?.questions ?? [], question) : null,
   );
-  const moment = $derived(given && beforeAnswers(given, run?.questions ?? [], question));
   const stageHeight = $derived(
     room.phone && question !== null ? Math.round(room.height * STAGE_ABOVE_QUESTION) : room.height,
   );
@@ -65,19 +42,40 @@
   const head = $derived(
     [scenario?.number ?? '', run?.modelTitle ?? ''].filter(Boolean).join(' · '),
   );
+  const own = $derived(words.kind === 'text' ? words.text : '');
   const text = $derived(
-    words.kind === 'press'
-      ? words.text
-      : (charted?.tryIt.result.headline ?? (words.kind === 'text' ? words.text : '')),
+    compared === undefined
+      ? (headline ?? own)
+      : own || paragraph([...new Set(compared.moment.sentences)]),
   );
   const tiles = $derived(moment?.frame.tiles);
   const isSpoken = $derived(words.kind === 'text' && words.isSpoken === true);
   const letter = $derived('letter' in words ? words.letter : null);
-  const lead = $derived(captionHeadingOf(words, run?.questions ?? []));
+  const lead = $derived('lead' in words ? words.lead : '');
+  /** A replay says what it is while it hurries to its first difference. */
+  const name = $derived(words.kind === 'text' && words.isName === true ? own : '');
 </script>
 
 {#if words.kind === 'card' && words.shows === undefined}
-  <VideoCard slide={words.slide} {width} {height} />
+  <div
+    class="picture"
+    style:--u="{room.unit}px"
+    style:width="{width}px"
+    style:height="{height}px"
+    style:padding={paddingOf(room)}
+  >
+    <TextSlide slide={words.slide} tag="h1" />
+  </div>
+{:else if compared !== undefined && shows === undefined}
+  <div style:padding={paddingOf(room)}>
+    <ComparisonSlide
+      info={{ ...compared.info, title: name || (scenario?.title ?? '') }}
+      moment={compared.moment}
+      showsTitle={words.kind !== 'text' || name !== ''}
+      conclusion={headline}
+      {...freeSize(content)}
+    />
+  </div>
 {:else}
   <div
     class={['picture', { vertical: room.phone }]}
@@ -88,7 +86,9 @@
     style:grid-template-rows={`${stageHeight + chartHeight}px minmax(0, 1fr)`}
   >
     <div class="upper" data-stage>
-      {#if moment !== null && charted !== undefined && !room.phone}
+      {#if compared !== undefined}
+        <ComparisonSlide {...compared} showsTitle={false} hasBand={false} width={room.width} height={room.height} />
+      {:else if moment !== null && charted !== undefined && !room.phone}
         <svg viewBox="0 0 {FIGURE.width} {FIGURE.height}" width={room.width} height={room.height}>
           <TryFigure {...charted} {moment} />
         </svg>
@@ -133,7 +133,7 @@
         {:else if words.kind === 'card'}
           <div class="problem">
             <h1>{words.slide.heading}</h1>
-            <p>{words.slide.text}</p>
+            <p>{paragraph(linesOf(words.slide.blocks))}</p>
           </div>
         {:else if question !== null}
           <AudienceQuestion {question} />
@@ -155,7 +155,7 @@
               <Narration
                 text={captionText(text).headline}
                 {letter}
-                lead={letter === null ? null : lead}
+                lead={lead || null}
                 {area}
                 tag="p"
                 isLarge
@@ -184,7 +184,7 @@
 <style>
   .picture {
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     overflow: hidden;
     background: var(--stage);
     color: var(--ink);

@@ -1,12 +1,15 @@
 import { tick } from 'svelte';
 import type { Source } from '#files/read-file';
 import type { Catalogue } from '#worker/protocol/index';
-import { parseRoute } from '#app/ui/routes/route';
-import { sourceOf } from '#app/ui/routes/comparison-route';
+import { CuedDocument, type CueSubject } from '#cues/document.svelte.ts';
+import slides from '#texts/slides';
+import { comparisonOf } from './comparison-name';
+import { warningsOf } from './exported-cues';
+import { videoOf } from './script-of-document';
+import { sweepOf } from './try-sweep';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
-import { comparisonSubject, contentLoader, runSubject } from './subject';
-import type { FrameContent, VideoSubject } from './subject';
+import { contentLoader, type FrameContent, type Video } from './subject';
 import type { Session } from '#app/run/session.svelte.ts';
 import type { RunContext } from '#app/run/context';
 import { translated } from '#i18n/texts';
@@ -17,11 +20,14 @@ import type { DeckTask } from './slides/export-deck';
 export class Recording {
   /** The recorder replaces it for a clip. */
   size: FrameFormat = { width: innerWidth, height: innerHeight };
+  /** The public URL of the site, for slides that link to it; null if it has none. */
+  siteUrl: string | null = null;
   /** How many of its images the deck that is being exported has. */
   progress = { done: 0, total: 0 };
   /** A video frame, or nothing while the stage is shown alone. */
   shown = $state.raw<FrameContent>();
   private load: ReturnType<typeof contentLoader> | undefined;
+  private document: CuedDocument | undefined;
 
   private readonly session: Session;
 
@@ -35,7 +41,7 @@ export class Recording {
   }
 
   /** Opens a scenario by id, or a file. With `tryAt`, such as `try`, it opens the lesson's Try it instead. */
-  async open(what: string | (Source & { isLesson?: true }), tryAt?: string): Promise<VideoScript> {
+  async open(what: string | (Source & { isLesson?: true }), tryAt?: string): Promise<Opened> {
     const { session } = this;
     if (typeof what !== 'string' && what.isLesson) {
       const { text, name } = what;
@@ -49,26 +55,24 @@ export class Recording {
     );
     if (!isOpen || session.run === null)
       throw new Error(session.failure?.sentence ?? session.failure?.reason ?? 'no run is open');
-    return await this.begin(runSubject(session, session.run, null));
+    if (session.run.kind !== 'tryIt') return await this.openDocument({ runId: session.run.runId });
+    return this.begin(await sweepOf(session, session.run), []);
   }
 
   /** Opens the comparison that a URL hash names, such as `kips/lost-record`. Throws if there is none. */
-  async openComparison(hash: string): Promise<VideoScript> {
-    const route = parseRoute(hash);
-    const source = route.kind === 'learn' ? sourceOf(route.place) : null;
-    if (source === null) {
-      throw new Error(
-        `“${hash}” is not a comparison; use kips/ID, versus/ID or compare/SCENARIO~SETTING=VALUE`,
-      );
-    }
-    const { comparison } = await this.session.request({ type: 'openComparison', source });
-    return await this.begin(comparisonSubject(this.session, source, comparison));
+  async openComparison(hash: string): Promise<Opened> {
+    return await this.openDocument({ comparison: comparisonOf(hash) });
+  }
+
+  /** The frame that answers the open run's first question, or else its last frame. */
+  answerFrame(): number {
+    const { run } = this.session;
+    return run?.questions[0]?.answeredAt ?? (run?.frames ?? 1) - 1;
   }
 
   /** Shows a video frame and resolves once it is in the document. Throws if the run has no such position. */
   async show(shown: VideoFrameState): Promise<void> {
-    // A talk's slide can come before anything is open.
-    this.shown = (await this.load?.(shown)) ?? { ...this.size, scenario: null, shown };
+    this.shown = await this.load?.(shown);
     await tick();
     await Promise.allSettled([...document.images].map((image) => image.decode()));
   }
@@ -86,17 +90,28 @@ export class Recording {
   /** Exports a deck as the dialog does. A PowerPoint file is downloaded, and a PDF's pages wait to be printed. Returns any warnings. */
   async exportDeck(task: DeckTask): Promise<readonly string[]> {
     const { exportDeck } = await translated(import('./slides/export-deck'));
-    return await exportDeck(this.context, task, (done, total) => {
+    return await exportDeck(this.context, { ...task, siteUrl: this.siteUrl }, (done, total) => {
       this.progress = { done, total };
     });
   }
 
-  private async begin(subject: VideoSubject): Promise<VideoScript> {
-    const script = await subject.script(this.size);
-    this.load = contentLoader(subject, script, this.size);
-    return script;
+  private async openDocument(subject: CueSubject): Promise<Opened> {
+    const { size, siteUrl } = this;
+    await this.document?.close();
+    const opened = await CuedDocument.open(this.context.simulator, subject);
+    this.document = opened;
+    const video = await videoOf(opened, { session: opened.session, size, siteUrl });
+    return this.begin(video, warningsOf(opened, siteUrl, slides().linksNeedSiteUrl));
+  }
+
+  private begin(video: Video, warnings: readonly string[]): Opened {
+    this.load = contentLoader(video, this.size);
+    return { ...video.script, warnings };
   }
 }
+
+/** `warnings` say what the video leaves out. */
+type Opened = VideoScript & { readonly warnings: readonly string[] };
 
 export type { DeckTask };
 

@@ -1,7 +1,7 @@
 import { IMPORTANCE } from '#engine/importance';
 import { tryLabel } from '#input/try-position';
 import { valueText } from '#lessons/try-it/words';
-import type { FrameSentence, RunInfo, StepInfo } from '#worker/protocol/index';
+import type { FrameSentence, RunInfo } from '#worker/protocol/index';
 import { tryItOf } from '#worker/protocol/run-kind';
 import { fileStemOf } from '#app/run/file-stem';
 import type { Moment } from '#app/run/moment';
@@ -11,7 +11,8 @@ import { Moments } from '#app/run/moments';
 import { chartedTry, optionsText, type ChartedTry } from '#app/features/try-it/figure-data';
 import t from '#texts/try-figure';
 import { closingLink, pathOfRun } from './closing-link';
-import type { VideoScript } from './layout/script';
+import { textCaption, type Part, type VideoScript } from './layout/script';
+import type { Video } from './subject';
 
 /** What a video shows at one value of the slider: the frame that decides its outcome. */
 interface SweepStill {
@@ -20,18 +21,12 @@ interface SweepStill {
   readonly charted: ChartedTry;
 }
 
-/** A Try it from one end of its slider to the other. The script has a frame for each still. */
-export interface TrySweep {
-  readonly script: VideoScript;
-  readonly stills: readonly SweepStill[];
-}
-
-/** Sweeps the Try it of `shown` with its switch as it is. The session keeps its run. Throws for any other run. */
+/** Sweeps the Try it of `shown` from one end of its slider to the other, with a frame for each value. The session keeps its run. Throws for any other run. */
 export async function sweepOf(
   session: Session,
   shown: RunInfo,
   signal?: AbortSignal,
-): Promise<TrySweep> {
+): Promise<Video> {
   const charted = await chartedTry(session, shown, signal);
   const { scenarioId } = shown;
   if (charted === null || scenarioId === null) throw new Error('No Try it is open.');
@@ -61,13 +56,16 @@ export async function sweepOf(
         option === null ? question : t().qualified(question, optionsText(charted.tryIt, 'chosen')),
     },
     modelTitle: shown.modelTitle,
-    frames: stills.map(sentenceOf),
-    durations: [],
-    steps: stepsOf(stills),
-    questions: [],
-    faults: [],
+    parts: regionsOf(stills),
   };
-  return { script, stills };
+  return {
+    script,
+    sceneAt({ position }) {
+      const still = stills[position];
+      if (still === undefined) throw new Error(`There is no frame ${position}.`);
+      return Promise.resolve({ ...still, headline: still.charted.tryIt.result.headline });
+    },
+  };
 }
 
 function sentenceOf({ charted, moment: { frame } }: SweepStill, index: number): FrameSentence {
@@ -79,24 +77,33 @@ function sentenceOf({ charted, moment: { frame } }: SweepStill, index: number): 
     kind: frame.event.type,
     importance: IMPORTANCE.idle,
     sentence: t().labelled(valueText(value, slider.unit), result.headline),
-    headline: result.headline,
     error: null,
   };
 }
 
-/** One step for each stretch of values in the same region. */
-function stepsOf(stills: readonly SweepStill[]): readonly StepInfo[] {
-  const steps: StepInfo[] = [];
+/** One part for each stretch of values in the same region. */
+function regionsOf(stills: readonly SweepStill[]): readonly Part[] {
+  const parts: Part[] = [];
+  const sentences = stills.map(sentenceOf);
   for (const [frame, { run, charted }] of stills.entries()) {
     const { slider, value, result } = charted.tryIt;
     const [step] = run.steps;
     if (step === undefined || stills[frame + 1]?.charted.tryIt.result.region === result.region)
       continue;
-    const firstFrame = (steps.at(-1)?.frame ?? -1) + 1;
-    const from = valueText(slider.values[firstFrame] ?? value, slider.unit);
-    const values = firstFrame === frame ? from : t().range(from, valueText(value, slider.unit));
-    const text = t().qualified(step.name, `${slider.label} ${values}`);
-    steps.push({ ...step, name: t().qualified(step.name, values), text, firstFrame, frame });
+    const from = (parts.at(-1)?.frame ?? -1) + 1;
+    const first = valueText(slider.values[from] ?? value, slider.unit);
+    const values = from === frame ? first : t().range(first, valueText(value, slider.unit));
+    parts.push({
+      cue: parts.length,
+      label: step.label,
+      name: t().qualified(step.name, values),
+      from,
+      frame,
+      motion: [],
+      events: sentences.slice(from, frame + 1),
+      before: stills[from]?.charted.tryIt.result.headline ?? '',
+      words: textCaption(t().qualified(step.name, `${slider.label} ${values}`)),
+    });
   }
-  return steps;
+  return parts;
 }

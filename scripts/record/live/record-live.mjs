@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { asMarkdown } from '../../../src/video/layout/file-text.ts';
-import { readingMs } from '../../../src/video/layout/pacing.ts';
+import { readingMs } from '../../../src/video/layout/reading.ts';
 import { clock } from '../../../src/video/layout/transcript.ts';
 import { publish } from '../../../src/video/recorder/gallery.ts';
 import { reporterOf } from '../../../src/video/recorder/progress.ts';

@@ -1,7 +1,7 @@
 import { isLiveSandbox, newClusterSandbox, newSandbox } from '../features/sandbox/new-sandbox';
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
-import type { ExportFormat } from '../ui/dialogs.svelte';
+import type { ExportFormat } from '#files/export-formats';
 import { pageLanguage } from '../ui/language.svelte';
 import t from '#texts/shell';
 import type { Language } from '#i18n/languages';

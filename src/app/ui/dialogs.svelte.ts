@@ -1,12 +1,11 @@
 import type { CommandType } from '#core/command';
+import type { ExportFormat } from '#files/export-formats';
 
 /** The result of an action that is too long for a toast. Each part is a sentence, and the list that it introduces. */
 export interface Report {
   readonly title: string;
   readonly parts: readonly { readonly text: string; readonly items: readonly string[] }[];
 }
-
-export type ExportFormat = 'html' | 'pptx' | 'pdf' | 'video' | 'picture' | 'handout';
 
 export type DialogRequest =
   | { readonly kind: 'keys' }

@@ -1,11 +1,11 @@
 <script lang="ts">
   import t from '#texts/video';
+  import { uniqBy } from 'es-toolkit';
   import { untrack } from 'svelte';
   import type { VideoFormat } from '../encoder/protocol';
-  import { clipName, frameFormatOf, type Clip } from '../layout/range';
-  import type { VideoScript } from '../layout/script';
+  import { frameFormatOf, type Clip } from '../layout/range';
   import { imageSize } from '../layout/stage-area';
-  import type { VideoSubject } from '../subject';
+  import type { Video } from '../subject';
   import {
     choicesOf,
     OFFERS,
@@ -21,14 +21,23 @@
   import type { VideoTask } from './video-files';
 
   interface Props {
-    /** The subject that wrote the script also paints it. */
-    readonly subject: VideoSubject;
-    readonly script: VideoScript;
+    readonly video: Video;
+    /** The label of the step at the playhead, which is a GIF's first choice. */
+    readonly step: string | undefined;
+    /** The playhead's frame in a user's run, where much can lie outside any step. */
+    readonly frame: number | undefined;
     readonly support: Support;
-    /** `name` of the file, without an ending. */
-    readonly onexport: (task: VideoTask, name: string) => void;
+    readonly onexport: (task: VideoTask) => void;
   }
-  const { subject, script, support, onexport }: Props = $props();
+  const { video, step, frame, support, onexport }: Props = $props();
+  const { script } = $derived(video);
+  /** A step with several cues is offered once, under its first name. */
+  const steps = $derived(
+    uniqBy(
+      script.parts.filter(({ label, words, lineLabel }) => label && words.kind !== 'question' && !lineLabel),
+      ({ label }) => label,
+    ),
+  );
 
   const FORMATS: readonly (readonly [VideoFormat, string, string])[] = $derived([
     ['mp4', 'MP4', t().mp4Hint],
@@ -42,12 +51,14 @@
     ),
   );
   let clip = $state.raw<Clip>(untrack(() => (choices.format === 'gif' ? currentStep() : {})));
-  const plan = $derived(planOf(script, clip, choices));
+  /** The target length; null while its field is empty. */
+  let seconds = $state<number | null>(null);
+  const plan = $derived(planOf(script, clip, choices, seconds));
   const problem = $derived(support[choices.format] ?? plan.problem);
   const offer = $derived(OFFERS[choices.format]);
 
   function currentStep(): Clip {
-    return { from: subject.step?.label, to: subject.step?.label };
+    return steps.some(({ label }) => label === step) ? { from: step, to: step } : {};
   }
 
   function onchange(next: ExportChoices): void {
@@ -63,8 +74,7 @@
   function send(event: SubmitEvent): void {
     event.preventDefault();
     if (problem !== null) return;
-    const task = { subject, script, clip, shots: plan.shots, choices };
-    onexport(task, clipName(subject.fileName, clip));
+    onexport({ video, clip, shots: plan.shots, choices });
   }
 </script>
 
@@ -103,10 +113,10 @@
             }}
           >
             <option value="">{end === 'from' ? t().startOfRun : t().endOfRun}</option>
-            {#if subject.frame !== undefined}
-              <option value={String(subject.frame)}>{t().frameOnScreen}</option>
+            {#if frame !== undefined}
+              <option value={String(frame)}>{t().frameOnScreen}</option>
             {/if}
-            {#each script.steps as { label, name }, at (label)}
+            {#each steps as { label, name }, at (label)}
               <option value={label}>{at + 1}. {name}</option>
             {/each}
           </select>
@@ -142,13 +152,18 @@
     <label class="field">
       <span>{t().speed}</span>
       <select
-        value={choices.pace}
+        value={seconds === null ? choices.pace : 1}
+        disabled={seconds !== null}
         onchange={(event) => {
           onchange({ ...choices, pace: Number(event.currentTarget.value) });
         }}
       >
         {#each PACES as pace (pace)}<option value={pace}>{pace}×</option>{/each}
       </select>
+    </label>
+    <label class="field">
+      <span>{t().length}</span>
+      <input type="number" min="1" placeholder={t().anyLength} bind:value={seconds} />
     </label>
     <label class="field">
       <span>{t().theme}</span>
@@ -163,7 +178,6 @@
       </select>
     </label>
   </div>
-  {#if subject.hasOneStage}
     <label class="option">
       <input
         type="checkbox"
@@ -174,13 +188,13 @@
       />
       {t().stageAlone}
     </label>
-  {/if}
   <p class="fine">
     {#if script.isSweep}{t().sweepNote}{/if}
     {#if choices.format !== 'gif'}{t().captionFilesNote}{/if}
   </p>
   <p class={['sum', { error: problem !== null }]} aria-live="polite" data-testid="export-plan">
     {#if problem === null}
+      {plan.missed}
       {t().estimate(lengthText(plan.ms), bytesText(plan.bytes))}
     {:else}
       {problem}
@@ -197,7 +211,7 @@
     font-weight: 600;
   }
   .cards {
-    --card-width: 116px;
+    --card-width: 96px;
   }
   .steps {
     --card-width: 200px;

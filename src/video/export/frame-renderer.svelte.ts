@@ -8,7 +8,7 @@ import { writableAsXml } from '#app/ui/xml';
 import type { FrameFormat } from '../layout/size';
 import { imageSize } from '../layout/stage-area';
 import type { FrameContent } from '../subject';
-import SubjectFrame from '../SubjectFrame.svelte';
+import VideoFrame from '../VideoFrame.svelte';
 import { collectGarbageSoon } from './collect-garbage';
 
 /** The stage is laid out for at least so many px; smaller pictures are scaled down. */
@@ -78,7 +78,7 @@ export class FrameRenderer {
     this.host.hidden = !isLaidOut;
     this.content = content;
     const props = Object.defineProperty({ content }, 'content', { get: () => this.content });
-    this.component ??= mount(SubjectFrame, { target: this.host, props });
+    this.component ??= mount(VideoFrame, { target: this.host, props });
     flushSync();
   }
 

@@ -1,6 +1,7 @@
 import t from '#texts/video';
 import type { Ms } from '#core/ids';
 import { videoMs } from '../layout/frames';
+import { missedLength } from '../layout/length';
 import { frameFormatOf, shotsOfClip, type Clip } from '../layout/range';
 import { imageSize } from '../layout/stage-area';
 import { clock } from '../layout/transcript';
@@ -21,10 +22,14 @@ export interface ExportPlan {
   readonly bytes: number;
   /** A sentence that says what is wrong; null: nothing. */
   readonly problem: string | null;
+  /** Says that the target length cannot be met; empty if it can. */
+  readonly missed?: string;
 }
 
-export function planOf(script: VideoScript, clip: Clip, choices: ExportChoices): ExportPlan {
-  const shots = shotsOfClip(script, clip, choices.pace);
+/** With a target length in `seconds`, the chosen pace does not count. */
+export function planOf(script: VideoScript, clip: Clip, choices: ExportChoices, seconds: number | null = null): ExportPlan {
+  const lengthMs = seconds === null ? undefined : seconds * 1_000;
+  const shots = shotsOfClip(script, clip, { pace: seconds === null ? choices.pace : 1, lengthMs });
   if (shots.length === 0) return { shots, ms: 0, bytes: 0, problem: t().stepsInWrongOrder };
   const ms = videoMs(shots);
   const bytes = estimatedBytes(shots, {
@@ -32,7 +37,9 @@ export function planOf(script: VideoScript, clip: Clip, choices: ExportChoices):
     ...imageSize(frameFormatOf(clip, sizeOf(choices))),
   });
   const most = choices.format === 'gif' ? GIF_MS_MAX : VIDEO_MS_MAX;
-  if (ms <= most) return { shots, ms, bytes, problem: null };
+  const nearest = missedLength(shots, lengthMs);
+  const missed = nearest === null ? '' : t().lengthMissed(seconds ?? 0, nearest);
+  if (ms <= most) return { shots, ms, bytes, problem: null, missed };
   const minutes = most / 60_000;
   const problem = choices.format === 'gif' ? t().gifTooLong(minutes) : t().videoTooLong(minutes);
   return { shots, ms, bytes, problem };

@@ -3,16 +3,15 @@ import { writeVideo } from '../encoder/frame-loop';
 import type { VideoFrameState } from '../layout/frames';
 import { companionFiles, companionsOf, framesOf } from '../layout/plan';
 import { frameFormatOf, type Clip } from '../layout/range';
-import type { Shot, VideoScript } from '../layout/script';
+import type { Shot } from '../layout/script';
 import { imageSize } from '../layout/stage-area';
-import { contentLoader, type VideoSubject } from '../subject';
+import { contentLoader, type Video } from '../subject';
 import type { ExportChoices } from './export-choices';
 import { FrameRenderer, layoutSize } from './frame-renderer.svelte';
 import { sizeOf } from './plan';
 
 export interface VideoTask {
-  readonly subject: VideoSubject;
-  readonly script: VideoScript;
+  readonly video: Video;
   readonly clip: Clip;
   readonly shots: readonly Shot[];
   readonly choices: ExportChoices;
@@ -26,9 +25,9 @@ export interface Watch {
 
 /** Paints and encodes a video. Returns it first, and then the files that go with it, each with the ending of its name. */
 export async function videoFilesOf(task: VideoTask, { signal, onprogress }: Watch) {
-  const { subject, script, clip, shots, choices } = task;
+  const { clip, shots, choices } = task;
   const format = frameFormatOf(clip, sizeOf(choices));
-  const load = contentLoader(subject, script, layoutSize(format));
+  const load = contentLoader(task.video, layoutSize(format));
   const renderer = new FrameRenderer({ ...format, theme: choices.theme });
   const paint = async (shown: VideoFrameState) => renderer.paint(await load(shown));
   const bitmap = async (shown: VideoFrameState) => (await paint(shown)).transferToImageBitmap();
@@ -45,7 +44,7 @@ export async function videoFilesOf(task: VideoTask, { signal, onprogress }: Watc
     );
     const { video, fallbacks } = await writeVideo(source, writer, signal);
     const isGif = choices.format === 'gif';
-    const others = isGif ? [] : companionFiles(await companionsOf(script, shots, png));
+    const others = isGif ? [] : companionFiles(await companionsOf(task.video.script, shots, png));
     const files = [
       [isGif ? 'gif' : 'video', choices.format, video.type, video] as const,
       ...others,

@@ -1,10 +1,9 @@
 import { subtitlesOf } from './subtitles';
-import t from '#texts/video-captions';
 import type { Ms } from '#core/ids';
 import { printable, withoutHtml } from './file-text';
 import { videoMs } from './frames';
-import { questionText } from './pacing';
-import type { Line, VideoScript, Shot, Caption } from './script';
+import { subtitleOf } from './reading';
+import type { Line, Shot } from './script';
 
 /** A text and when it is shown: from `fromMs` inclusive to `toMs` exclusive, in ms of video. */
 export interface Cue {
@@ -17,7 +16,6 @@ export interface Cue {
 
 /** The subtitles of what the voice says. A silent video has one cue for each text, for as long as it is shown. */
 export function cuesOf(
-  script: Pick<VideoScript, 'questions'>,
   shots: readonly Shot[],
 ): readonly Cue[] {
   const endMs = videoMs(shots);
@@ -25,7 +23,7 @@ export function cuesOf(
     spokenMs === undefined ? [] : subtitlesOf({ ...line, spokenMs }),
   );
   return spoken.length === 0
-    ? stretches(shots, ({ words }) => captionOf(script, words))
+    ? stretches(shots, ({ words }) => subtitleOf(words))
     : spoken
         .filter(({ fromMs }) => fromMs < endMs)
         .map((cue) => ({ ...cue, toMs: Math.min(cue.toMs, endMs) }));
@@ -87,26 +85,6 @@ function stretches(shots: readonly Shot[], textOf: (shot: Shot) => string | null
     before = text;
   }
   return cues;
-}
-
-function captionOf(script: Pick<VideoScript, 'questions'>, words: Caption): string | null {
-  switch (words.kind) {
-    case 'title':
-    case 'thumbnail':
-      return null;
-    case 'card':
-    case 'press':
-      return words.text;
-    case 'text':
-      if (words.isName === true) return null;
-      return words.letter === null ? words.text : t().answer(words.letter, words.text);
-    case 'question': {
-      const question = script.questions.find(({ askedAt }) => askedAt === words.at);
-      return question === undefined ? null : questionText(question);
-    }
-    default:
-      return words satisfies never;
-  }
 }
 
 /** Cues as a WebVTT file. Times are rounded to ms; a cue of no ms is left out. */

@@ -1,8 +1,7 @@
-/** The slides of a video: its title card, its closing card and a playlist's own slides. */
+/** The slides of a video: its title card, its closing card and its document's own slides. */
 import { ended, paragraph } from '#i18n/words';
-import t from '#texts/video-captions';
-import { withPublicLink } from '#files/slide-link';
-import type { Caption, Slide, VideoScript } from './script';
+import { linesOf, textSlide, type Slide } from '#lessons/slide';
+import type { Caption, VideoScript } from './script';
 
 export type Card = Extract<Caption, { kind: 'card' }>;
 
@@ -16,30 +15,21 @@ function asSentences(texts: readonly string[]): string {
   );
 }
 
-/** A slide's note is for the speaker alone, so a video leaves it out. */
 export function cardOf(slide: Slide): Card {
-  return { kind: 'card', slide, text: asSentences([slide.heading, ...slide.text.split('\n')]) };
+  return { kind: 'card', slide, text: asSentences([slide.heading, ...linesOf(slide.blocks)]) };
 }
 
-export function titleCard({ scenario, problem = scenario.summary, problemAt }: VideoScript): Card {
-  return {
-    ...cardOf({ slide: 'title', heading: scenario.title, text: problem, note: '' }),
-    shows: problemAt,
-  };
+/** Null if the document begins with a slide of its own. */
+export function titleCard(script: VideoScript): Card | null {
+  const { scenario, problem = scenario.summary, problemAt, parts } = script;
+  if (parts[0]?.words.kind === 'card') return null;
+  return { ...cardOf(textSlide('title', scenario.title, [problem])), shows: problemAt };
 }
 
-export function closingCard({ scenario, takeaway, link }: VideoScript): Card {
-  const heading = takeaway === undefined ? scenario.title : t().takeaway;
-  const slide = {
-    slide: 'section',
-    heading,
-    text: takeaway ?? scenario.summary,
-    note: '',
-  } as const;
-  return { ...cardOf(slide), slide: { ...slide, ...(link !== undefined && { link }) } };
-}
-
-/** A playlist's slide. A link to a route needs the site's URL, because the recorder's own is of no use to viewers. */
-export function playlistCard(slide: Slide, siteUrl: string | null): Card {
-  return cardOf(withPublicLink(slide, siteUrl));
+/** Null if the document ends with a slide of its own, and there is no link to add. */
+export function closingCard({ scenario, closing, link, parts }: VideoScript): Card | null {
+  if ((closing ?? link) === undefined && parts.at(-1)?.words.kind === 'card') return null;
+  const slide = closing ?? textSlide('section', scenario.title, [scenario.summary]);
+  const links = link === undefined ? [] : [{ of: 'link', href: link } as const];
+  return cardOf({ ...slide, kind: 'section', blocks: [...slide.blocks, ...links] });
 }

@@ -1,10 +1,11 @@
 import type { Box } from '#app/ui/layout/geometry';
 import { cameraOf } from './camera';
-import type { FrameIndex, Ms } from '#core/ids';
-import type { VideoScript, Shot, Caption } from './script';
+import type { Ms } from '#core/ids';
+import type { Shot, Caption } from './script';
 
 /** What a video frame shows; equal values give identical images. */
 export interface VideoFrameState {
+  readonly cue: Shot['cue'];
   /** Position of the playhead: frames, with the fraction of the motion. */
   readonly position: number;
   readonly words: Caption;
@@ -55,34 +56,23 @@ export function splitShots<One extends Motion>(shots: readonly One[], atMs: Ms):
   return [before, after];
 }
 
-/** The last frame of the run that a video shows. */
-export function lastFrameOf(shots: readonly Shot[]): FrameIndex {
-  return shots.at(-1)?.frame ?? 0;
-}
-
-/**
- * The poster of a video: its title over the first answer or the middle frame, or over the last frame if the video
- * ends earlier.
- */
-export function posterOf(
-  { questions, steps, frames }: VideoScript,
-  shots: readonly Shot[],
-): VideoFrameState {
-  const middle = steps[Math.floor(steps.length / 2)]?.frame ?? frames.length - 1;
-  const position = questions[0]?.answeredAt ?? middle;
-  return {
-    position: Math.min(position, lastFrameOf(shots)),
-    words: { kind: 'title' },
-  };
+/** The poster of a video: its title over the first answer, or else over the step in its middle. */
+export function posterOf(shots: readonly Shot[]): VideoFrameState {
+  const rests = shots.filter(({ moves, words }) => !moves && words.kind === 'text' && !words.isName);
+  const answer = rests.find(({ words }) => words.kind === 'text' && words.letter !== null);
+  const { cue } = answer ?? rests[Math.floor(rests.length / 2)] ?? {};
+  const shot = rests.findLast((each) => each.cue === cue);
+  if (shot !== undefined) return { cue: shot.cue, position: shot.frame, words: { kind: 'title' } };
+  return shots[0] ? shownIn(shots[0], 0) : { cue: 0, position: 0, words: { kind: 'title' } };
 }
 
 /** The thumbnail of a video: its title in large type, with the frame of the first question or else the poster's. */
-export function thumbnailOf(script: VideoScript, shots: readonly Shot[]): VideoFrameState {
-  const asked = script.questions.find(({ askedAt }) => askedAt > 0)?.askedAt ?? Infinity;
-  return {
-    position: Math.min(asked, posterOf(script, shots).position),
-    words: { kind: 'thumbnail' },
-  };
+export function thumbnailOf(shots: readonly Shot[]): VideoFrameState {
+  const poster = posterOf(shots);
+  if (poster.words.kind === 'card') return poster;
+  const asked = shots.find(({ words, frame, moves }) => words.kind === 'question' && frame > 0 && !moves);
+  const shown = asked !== undefined && asked.cue < poster.cue ? shownIn(asked, 0) : poster;
+  return { ...shown, words: { kind: 'thumbnail' } };
 }
 
 /**
@@ -118,12 +108,12 @@ export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoSti
 
 /** What a shot shows so many ms after its beginning. */
 function shownIn(shot: Shot, sinceMs: Ms): VideoFrameState {
-  const { frame, moves, words } = shot;
-  if (words.kind === 'card') return { position: words.shows ?? frame, words };
+  const { cue, frame, moves, words } = shot;
+  if (words.kind === 'card') return { cue, position: words.shows ?? frame, words };
   // Never quite the frame before: at its place the neighbour's motion would be drawn.
   const progress = moves ? Math.max(0.001, progressAt(shot, sinceMs)) : 1;
   const position = Math.round((frame - 1 + progress) * DECIMALS) / DECIMALS;
-  return { position, words };
+  return { cue, position, words };
 }
 
 function progressAt({ ms, progress: [from, to] = [0, 1] }: Motion, sinceMs: Ms): number {

@@ -6,17 +6,13 @@
  *     video   |w| travel     | key        | travel              | still |
  *     words   | headline              | explanation                     |
  */
-import { sort, sum } from 'd3';
-import { firstIndex } from '#core/first-index';
+import { max, sort, sum } from 'd3';
 import type { FrameIndex, Ms } from '#core/ids';
 import { IMPORTANCE, mostImportant } from '#engine/importance';
 import type { FrameSentence } from '#worker/protocol/index';
 import { cameraOf } from './camera';
 import { splitShots, videoMs } from './frames';
-import type { Shot, Span, VideoScript } from './script';
-
-/** A shot before it has words. */
-export type Move = Omit<Shot, 'chapter' | 'words' | 'line'> & Span;
+import type { Move, Shot, Span } from './script';
 
 /** How long the stage stands still at most within a motion, unless it shows a change or a comparison. */
 const STILL_MS_MAX = 200;
@@ -26,15 +22,18 @@ const AFTER_FAULT_MS = 500;
 /** How much faster than on the page an event may come to meet its headline. Beyond `most`, a motion becomes a time-lapse. */
 const SPEEDUP = { routine: 1.4, important: 2.5, most: 3 };
 
-/** The transitions to the frames `from` to `to` inclusive, at the page's speed, with a pause after each fault on the way. */
-export function movesOf(
-  script: Pick<VideoScript, 'durations' | 'spans' | 'faults'>,
-  range: { from: FrameIndex; to: FrameIndex },
-): readonly Move[] {
-  const from = Math.max(1, range.from);
-  return script.durations.slice(from, range.to + 1).flatMap((wholeMs, at) => {
-    const frame = from + at;
-    const spans = script.spans?.[frame] ?? [{ ms: wholeMs, kind: 'change' }];
+/** The transition to a frame. One without `spans` plays as on the page. */
+export interface Reached {
+  readonly frame: FrameIndex;
+  readonly ms: Ms;
+  readonly spans?: readonly Span[] | undefined;
+  readonly isFault: boolean;
+}
+
+/** The transitions at the page's speed, with a pause after each fault on the way. */
+export function movesOf(frames: readonly Reached[]): readonly Move[] {
+  return frames.flatMap(({ frame, ms: wholeMs, isFault, ...measured }, at) => {
+    const spans = measured.spans ?? [{ ms: wholeMs, kind: 'change' }];
     let doneMs = 0;
     const motion = spans.map((span): Move => {
       const progress = [doneMs / wholeMs, (doneMs + span.ms) / wholeMs] as const;
@@ -46,39 +45,31 @@ export function movesOf(
       return { ...span, ms: Math.min(span.ms, mostMs), frame, moves: true, progress };
     });
     // A network partition is several faults in a row, and gets one pause.
-    if (frame < range.to && isFault(script, frame) && !isFault(script, frame + 1))
+    if (isFault && frames[at + 1]?.isFault === false)
       motion.push({ ms: AFTER_FAULT_MS, slowdownMax: 0, kind: 'pause', frame, moves: false });
     return motion;
   });
 }
 
-function isFault({ faults }: Pick<VideoScript, 'faults'>, frame: FrameIndex): boolean {
-  return faults[firstIndex(0, faults.length, (at) => (faults[at] ?? 0) >= frame)] === frame;
+/** The most important event; undefined if only time passes. */
+export function keyEventOf(events: readonly FrameSentence[]): FrameSentence | undefined {
+  const importances = events.map(({ importance }) => importance);
+  return events[mostImportant(importances, { from: 0, to: events.length }) ?? -1];
 }
 
-/** The most important event from `from` to `to` inclusive; undefined if only time passes. */
-export function keyEventOf(
-  script: VideoScript,
-  { from, to }: { from: FrameIndex; to: FrameIndex },
-): FrameSentence | undefined {
-  const frames = script.frames.slice(from, to + 1);
-  return frames[
-    mostImportant(
-      frames.map(({ importance }) => importance),
-      { from: 0, to: frames.length },
-    ) ?? -1
-  ];
+/** How bad the worst event is. A truncation removes records, so it comes right after a loss. */
+export function harmOf(events: readonly FrameSentence[]): number {
+  const rankOf = ({ importance }: FrameSentence): number =>
+    importance === IMPORTANCE.truncation ? IMPORTANCE.loss - 0.5 : importance;
+  return max(events, rankOf) ?? 0;
 }
 
 /** The event by which a step is timed. A fault comes first anyway, so it gives way to what it leads to. */
-export function timedEventOf(
-  script: VideoScript,
-  range: { from: FrameIndex; to: FrameIndex },
-): FrameSentence | undefined {
-  const key = keyEventOf(script, range);
+export function timedEventOf(events: readonly FrameSentence[]): FrameSentence | undefined {
+  const key = keyEventOf(events);
   const effect =
     key?.importance === IMPORTANCE.fault
-      ? keyEventOf(script, { ...range, from: key.index + 1 })
+      ? keyEventOf(events.filter(({ index }) => index > key.index))
       : undefined;
   return effect !== undefined &&
     effect.importance >= IMPORTANCE.write &&

@@ -4,40 +4,26 @@
  *     text    | title card | opening | step 1         | question 5 4 3 2 1 | answer         | closing card |
  *     stage                | lead-in | motion | still | motion | still     | motion | still |
  */
-import { firstIndex } from '#core/first-index';
-import type { FrameIndex, Ms } from '#core/ids';
-import type { StepInfo, QuestionInfo } from '#worker/protocol/index';
-import { charactersOf } from '#i18n/characters';
+import { greatest } from 'd3';
+import type { Ms } from '#core/ids';
 import { IMPORTANCE } from '#engine/importance';
 import { firstSentence } from '#i18n/words';
-import t from '#texts/video-captions';
 import { closingCard, titleCard, type Card } from './cards';
 import { splitShots, videoMs } from './frames';
-import {
-  timedEventOf,
-  frozenShareOf,
-  keyEventOf,
-  movesOf,
-  scaled,
-  shortened,
-  stretched,
-  timedTo,
-  type Move,
-} from './motion';
+import { REST_MS, withHarmHeld } from './length';
+import { timedEventOf, frozenShareOf, scaled, shortened, stretched, timedTo } from './motion';
+import { readingMs, subtitleOf } from './reading';
+import { textCaption } from './script';
+import type { Caption, Line, Move, Part, Prelude, Shot, TextCaption, VideoScript } from './script';
 import { spokenLength } from './subtitles';
-import { letterOf, type Line, type VideoScript, type Shot, type Caption } from './script';
 
 /** Durations in ms of video at pace 1. */
 const CARD_MS = 3_000;
 /** A card with a picture, code or a QR code takes longer to look at than its text takes to read. */
 const RICH_CARD_MS = 6_000;
-/** How long a reader gets to look at the stage after a caption, and the least time for which any still stays. */
+/** How long a reader gets to look at the stage after a caption, and at the harm. */
 const HOLD_MS = 1_500;
-const REST_MS = 600;
-
-/** 16 to 17 letters a second, what captions are commonly set to. */
-const READ_MS_PER_LETTER = 60;
-const READ_LEAST_MS = 1_600;
+const HARM_HOLD_MS = 3_000;
 const LAST_MS = 1_500;
 /** The share of a step's speech during which it moves. The rest shows its still, with the notes that only that has. */
 const MOVING_SHARE = { least: 0.85, most: 0.98 };
@@ -49,69 +35,22 @@ const NO_NEWS: readonly number[] = [IMPORTANCE.idle, IMPORTANCE.request];
 const OVERRUN_MS = 1_500;
 /** At any pace. The margin to 3 s is for a speaker's breath. */
 const SILENCE_MS_MAX = 2_300;
-/** The silence after a spoken line. */
-const GAP_MS = 600;
 /** A slider takes about this long from end to end, without its pauses. */
 const SWEEP_MS = 10_000;
 /** The pause for a prediction, in whole seconds; it does not follow the pace. */
 const PAUSE_SECONDS = 5;
 
-/** How long a text takes to read, in ms. */
-export function readingMs(text: string): Ms {
-  return Math.max(READ_LEAST_MS, charactersOf(text) * READ_MS_PER_LETTER);
-}
-
-/** A question with its choices, as one line of text. */
-export function questionText({ ask, choices }: QuestionInfo): string {
-  return `${ask} ${choices.map(({ label }, at) => `${letterOf(at)}: ${label}`).join(' · ')}`;
-}
-
-/** Frames that belong together: `from` inclusive, `to` inclusive. */
-interface Part {
-  readonly from: FrameIndex;
-  readonly to: FrameIndex;
-  readonly step: StepInfo | null;
-  readonly answers: QuestionInfo | null;
-  readonly asks: QuestionInfo | null;
-}
-
-/** The run, split wherever a step ends or a question is asked or answered. */
-function partsOf({ frames, steps, questions }: VideoScript): readonly Part[] {
-  const last = frames.length - 1;
-  const stepAt = new Map(steps.map((step) => [step.frame, step] as const));
-  const ends = new Set([
-    ...steps.map(({ frame }) => frame),
-    ...questions.flatMap(({ askedAt, answeredAt }) => [askedAt, answeredAt]),
-    last,
-  ]);
-  let from = 0;
-  return [...ends]
-    .sort((one, other) => one - other)
-    .map((to) => {
-      const part = {
-        from,
-        to,
-        step: stepAt.get(to) ?? null,
-        answers: questions.find(({ answeredAt }) => answeredAt === to) ?? null,
-        asks: questions.find(({ askedAt }) => askedAt === to) ?? null,
-      };
-      from = to + 1;
-      return part;
-    });
-}
-
 export interface PacingOptions {
   /** The length of each line's speech by its id. A line without one lasts as long as it takes to read. */
   readonly speech?: ReadonlyMap<string, { readonly ms: Ms }> | undefined;
-  /** Set if a range of frames will be taken: every frame is reached under its own step's caption, and no card closes. */
+  /** Set for a clip: every frame is reached under its own step's caption, and no card closes. */
   readonly isClip?: boolean;
   /** False if no motion is slowed down for its caption. */
   readonly waitsForReader?: boolean;
 }
 
-/** A shot at pace 1, before it has a chapter. */
-type Cut = Omit<Shot, 'chapter'>;
-type TextCaption = Extract<Caption, { kind: 'text' }>;
+/** A shot at pace 1, before it has a chapter and a cue. */
+type Cut = Omit<Shot, 'chapter' | 'cue'>;
 /** How long a line's speech lasts at pace 1; undefined if it is not spoken. */
 type SpokenMs = (line: Line) => Ms | undefined;
 
@@ -126,7 +65,7 @@ function spokenMsOf(pace: number, { speech }: PacingOptions): SpokenMs {
 /** How long a line needs, whether it is spoken or read. */
 function msOf(line: Line, spokenMs: SpokenMs): Ms {
   const ms = spokenMs(line);
-  return ms === undefined ? readingMs(line.text) : ms + GAP_MS;
+  return ms === undefined ? readingMs(line.text) : ms + REST_MS;
 }
 
 /** The shots of a video in order. `pace` 2 is twice as fast. Throws a RangeError if the pace is not positive. */
@@ -150,77 +89,50 @@ function shotsWith(
 ): readonly Shot[] {
   const { slack } = options;
   const spokenMs = spokenMsOf(pace, options);
-  const isWholeLesson = script.isLesson === true && options.isClip !== true;
+  const isWhole = options.isClip !== true;
+  const { parts } = script;
+  const worst = isWhole ? greatest(parts, ({ harm = 0 }) => harm) : undefined;
   const shots: Shot[] = [];
-  let chapter = script.steps[0]?.name ?? script.scenario.title;
+  let [chapter, cue] = [parts[0]?.name ?? '', parts[0]?.cue ?? 0];
   const add = (cuts: readonly Cut[]): void => {
-    for (const cut of cuts) if (cut.ms > 0) shots.push({ chapter, ...cut });
+    for (const cut of cuts) if (cut.ms > 0) shots.push({ chapter, cue, ...cut });
   };
-  add([cardCut(titleCard(script), 'title', spokenMs)]);
-  for (const part of partsOf(script)) {
-    const { to, step, asks, answers } = part;
-    const isUnnarrated = step === null && answers === null;
-    if (isWholeLesson && isUnnarrated && asks === null) break;
-    let motion = movesOf(script, part);
+  const title = cue === 0 ? titleCard(script) : null;
+  if (title !== null) add([cardCut(title, { id: 'title', label: 'title' }, spokenMs)]);
+  for (const given of parts) {
+    let part = given;
+    const { words } = part;
     const previous = shots.at(-1);
-    if (isWholeLesson && previous?.words.kind === 'text') {
-      const [early, rest] = earlyStart(
-        script,
-        motion,
-        previous,
-        previous.frame === 0 ? Math.max(0.5, slack) : slack,
-      );
+    if (isWhole && script.isLesson && part.follows && previous?.words.kind === 'text') {
+      const share = previous.frame === 0 ? Math.max(0.5, slack) : slack;
+      const [early, motion] = earlyStart(part, previous, share);
       shots.pop();
       add(early);
-      motion = rest;
+      part = { ...part, motion };
     }
-    if (script.isLesson && isUnnarrated && asks !== null) {
-      add(questionShots(motion, asks, spokenMs));
-      continue;
-    }
-    chapter = chapterOf(script, part) ?? chapter;
-    const words = captionOf(script, part);
-    if (step?.automatic !== undefined) {
-      // In a run without an author, the state is told until a step's event.
-      const leadUp = motion.slice(0, movesBefore(motion, step));
-      const before = headlineAt(script, (leadUp[0]?.frame ?? 0) - 1);
-      add(leadUp.map((move) => ({ ...move, words: before })));
-      motion = motion.slice(leadUp.length);
-    }
+    ({ cue } = part);
+    // The name of the step that answers a question could give the answer away.
+    if (words.kind !== 'question') chapter = part.name || chapter;
+    const named = { id: `cue ${cue}`, label: part.lineLabel ?? part.label };
+    add((part.preludes ?? []).flatMap(preludeShots));
     if (script.isSweep) add(regionShots(script, part, spokenMs));
-    // Time that passes without an event needs no new caption.
-    else if (words === null && previous?.words.kind === 'text')
-      add(withStill(motion, { ms: REST_MS, frame: to, words: previous.words }));
-    else
-      add(
-        stepShots(
-          script,
-          { ...part, ...options, motion },
-          words ?? headlineAt(script, to),
-          spokenMs,
-        ),
-      );
-    if (asks !== null) add(questionShots([], asks, spokenMs));
+    else if (words.kind === 'card') add([cardCut(words, named, spokenMs)]);
+    else if (words.kind === 'question') add(questionShots(part, words, spokenMs));
+    else if (words.kind === 'text') {
+      const isHarm = given === worst && (given.harm ?? 0) > 0;
+      const step = { ...part, ...options, words, named, isHarm, isLast: given === parts.at(-1) };
+      add(stepShots(step, spokenMs));
+    }
   }
-  if (options.isClip !== true) {
-    if (script.takeaway !== undefined) chapter = t().takeaway;
-    add([
-      { ...cardCut(closingCard(script), 'closing', spokenMs), frame: shots.at(-1)?.frame ?? 0 },
-    ]);
+  const closing = isWhole ? closingCard(script) : null;
+  if (closing !== null) {
+    chapter = script.closing?.heading ?? chapter;
+    const cut = cardCut(closing, { id: 'closing', label: 'closing' }, spokenMs);
+    add([{ ...cut, frame: shots.at(-1)?.frame ?? 0 }]);
   }
   const end = shots.at(-1);
   if (end !== undefined) shots[shots.length - 1] = { ...end, ms: end.ms + LAST_MS };
-  return played(shots, pace, options);
-}
-
-/** A playlist's slide as a video of its own. */
-export function shotsOfCard(
-  card: Card,
-  pace: number,
-  options: PacingOptions = {},
-): readonly Shot[] {
-  const cut = cardCut(card, 'slide', spokenMsOf(pace, options));
-  return played([{ ...cut, chapter: card.slide.heading }], pace, options);
+  return played(options.speech === undefined ? withHarmHeld(shots) : shots, pace, options);
 }
 
 /** Applies the pace, and hurries through whatever would keep a voice waiting for too long, except a question. */
@@ -230,7 +142,7 @@ function played(shots: readonly Shot[], pace: number, { speech }: PacingOptions)
     const { line, words, ms } = shot;
     const spokenMs = line && speech?.get(line.id)?.ms;
     const isCountdown = words.kind === 'question' && words.left !== null;
-    if (line !== undefined) byLine.push([]);
+    if (line !== undefined || byLine.length === 0) byLine.push([]);
     byLine.at(-1)?.push({
       ...shot,
       ms: isCountdown ? ms : ms / pace,
@@ -249,36 +161,38 @@ function played(shots: readonly Shot[], pace: number, { speech }: PacingOptions)
   });
 }
 
-function cardCut(words: Card, label: string, spokenMs: SpokenMs): Cut {
-  const line = { id: label, label, text: words.text };
-  const { picture, code, link } = words.slide;
-  const leastMs = [picture, code, link].some(Boolean) ? RICH_CARD_MS : CARD_MS;
-  return { ms: Math.max(leastMs, msOf(line, spokenMs)), frame: 0, moves: false, words, line };
+type LineName = Pick<Line, 'id' | 'label'>;
+
+function cardCut(words: Card, named: LineName, spokenMs: SpokenMs): Cut {
+  const line = { ...named, text: words.text };
+  const isRich = words.slide.blocks.some(({ of }) => ['picture', 'code', 'link'].includes(of));
+  const isDecision = words.slide.kind === 'decision';
+  const ms = Math.max(isRich ? RICH_CARD_MS : CARD_MS, msOf(line, spokenMs));
+  return { ms: ms + (isDecision ? HOLD_MS : 0), frame: 0, moves: false, words, line };
 }
 
-/** The name of the step that a part ends with or leads to; null after the last step, and before an answer. */
-function chapterOf({ steps, questions }: VideoScript, { to }: Part): string | null {
-  const step = steps[firstIndex(0, steps.length, (at) => (steps[at]?.frame ?? 0) >= to)];
-  if (step === undefined) return null;
-  return questions.some(({ answeredAt }) => to < answeredAt && answeredAt <= step.frame)
-    ? null
-    : step.name;
+function preludeShots({ words, motion, leastMs = 0 }: Prelude): readonly Cut[] {
+  const frame = motion.at(-1)?.frame ?? 0;
+  return withStill(motion, { ms: leastMs - videoMs(motion), frame, words: { ...words, isName: true } });
+}
+
+interface Step extends Part, PacingOptions {
+  readonly words: TextCaption;
+  readonly named: LineName;
+  readonly isHarm: boolean;
+  readonly isLast: boolean;
+  readonly slack: number;
 }
 
 /** A step shows its name until its event, and then its caption. A voice leads up to the event, and a reader begins there. */
-function stepShots(
-  script: VideoScript,
-  part: Part & PacingOptions & { readonly motion: readonly Move[]; readonly slack: number },
-  caption: TextCaption,
-  spokenMs: SpokenMs,
-): readonly Cut[] {
-  const { to, step, slack } = part;
-  const { text, letter } = caption;
-  if (text === '' && to === 0) return [];
-  const said = (words: string): string => (letter === null ? words : t().answer(letter, words));
-  const line = { id: `frame ${to}`, label: step?.label ?? `frame ${to}`, text: said(text) };
+function stepShots(part: Step, spokenMs: SpokenMs): readonly Cut[] {
+  const { frame, words: caption, slack, isHarm } = part;
+  const { text } = caption;
+  if (text === '' && frame === 0) return [];
+  const said = (words: string): string => subtitleOf({ ...caption, text: words }) ?? '';
+  const line = { ...part.named, text: said(text) };
   const wholeMs = spokenMs(line);
-  const ahead = movesBefore(part.motion, step);
+  const ahead = movesBefore(part.motion, part);
   const motion =
     wholeMs === undefined
       ? [
@@ -299,26 +213,26 @@ function stepShots(
             latestMs: wholeMs + OVERRUN_MS,
           },
           part.motion,
-          timedEventOf(script, part),
+          timedEventOf(part.events),
         );
-  const holdMs = wholeMs === undefined && (step?.text ?? null) !== null ? HOLD_MS : 0;
-  const leastMs = to === script.steps.at(-1)?.frame ? HOLD_MS : REST_MS;
-  const leadUp = motion.slice(0, movesBefore(motion, step));
+  const holdMs = wholeMs !== undefined ? 0 : isHarm ? HARM_HOLD_MS : HOLD_MS;
+  const leastMs = part.isLast || isHarm ? HOLD_MS : REST_MS;
+  const leadUp = motion.slice(0, movesBefore(motion, part));
   const told = motion.slice(leadUp.length);
   const toldMs = videoMs(wholeMs === undefined ? told : motion);
   const lookedMs = Math.min(toldMs, readingMs(text)) + holdMs;
   const ms = Math.max(leastMs, Math.max(msOf(line, spokenMs), lookedMs) - toldMs);
   const words: Caption = wholeMs === undefined ? caption : { ...caption, isSpoken: true };
-  const named: Caption = { ...words, text: step?.name ?? '', isName: true };
+  const named: Caption = { ...words, text: part.before ?? '', isName: true };
   return startingWith(line, [
     ...leadUp.map((move) => ({ ...move, words: named })),
-    ...withStill(told, { ms, frame: to, words }),
+    ...withStill(told, { ms, frame, words, isHarm }),
   ]);
 }
 
 function withStill(
   motion: readonly Move[],
-  still: Pick<Cut, 'ms' | 'frame' | 'words'>,
+  still: Pick<Cut, 'ms' | 'frame' | 'words' | 'isHarm'>,
 ): readonly Cut[] {
   return [
     ...motion.map((move) => ({ ...move, words: still.words })),
@@ -335,8 +249,7 @@ function startingWith(line: Line | undefined, cuts: readonly Cut[]): readonly Cu
  * happens that the next caption has yet to tell. Returns the shots that replace the still, and the rest of the motion.
  */
 function earlyStart(
-  { frames }: VideoScript,
-  motion: readonly Move[],
+  { motion, events }: Part,
   still: Cut,
   share: number,
 ): readonly [readonly Cut[], readonly Move[]] {
@@ -356,9 +269,10 @@ function earlyStart(
   }
   // A comparison or a truncation stays for as long as it is explained.
   const spareMs = still.detail === undefined ? (still.ms - HOLD_MS) * share : 0;
+  const isNews = (frame: number): boolean =>
+    !NO_NEWS.includes(events[frame - (events[0]?.index ?? 0)]?.importance ?? 0);
   const news = motion.findIndex(
-    ({ kind, frame }) =>
-      kind === 'handle' || (kind === 'change' && !NO_NEWS.includes(frames[frame]?.importance ?? 0)),
+    ({ kind, frame }) => kind === 'handle' || (kind === 'change' && isNews(frame)),
   );
   const leadUp = news < 0 ? motion : motion.slice(0, news);
   const movingMs = videoMs(
@@ -379,8 +293,7 @@ function earlyStart(
 }
 
 /** How many moves come before the event from which a step's caption is true. A check shows its result before its frame. */
-function movesBefore(motion: readonly Move[], step: StepInfo | null): number {
-  const eventAt = step?.eventAt ?? step?.frame ?? 0;
+function movesBefore(motion: readonly Move[], { eventAt = 0 }: Part): number {
   const found = motion.findIndex(
     ({ frame, kind, detail }) =>
       frame > eventAt || (frame === eventAt && (kind === 'change' || detail?.isNew === true)),
@@ -389,17 +302,13 @@ function movesBefore(motion: readonly Move[], step: StepInfo | null): number {
 }
 
 /** The slider pauses where it enters a region until the headline has been read, and then crosses the region. */
-function regionShots(
-  script: VideoScript,
-  { from, to, step }: Part,
-  spokenMs: SpokenMs,
-): readonly Cut[] {
-  const headline = headlineAt(script, from);
-  const words = { ...headline, text: step?.text ?? headline.text };
+function regionShots({ parts }: VideoScript, part: Part, spokenMs: SpokenMs): readonly Cut[] {
+  const { from, frame: to, words } = part;
+  const headline = textCaption(part.before ?? '');
   const outcome = { id: `outcome ${from}`, label: 'outcome', text: headline.text };
-  const region = { id: `region ${from}`, label: 'region', text: words.text };
-
-  const ms = Math.max(SWEEP_MS / script.frames.length, msOf(region, spokenMs) / (to - from));
+  const region = { id: `region ${from}`, label: 'region', text: subtitleOf(words) ?? '' };
+  const values = (parts.at(-1)?.frame ?? 0) + 1;
+  const ms = Math.max(SWEEP_MS / values, msOf(region, spokenMs) / (to - from));
   const crossing = Array.from({ length: to - from }, (_, at) => ({
     ms,
     frame: from + 1 + at,
@@ -412,41 +321,14 @@ function regionShots(
   ];
 }
 
-/**
- * The step's narration. Without one, a lesson shows the step's name or the right choice, and any other run the summary
- * of its last frame. Null if only time passes between two steps.
- */
-function captionOf(script: VideoScript, { from, to, step, answers }: Part): TextCaption | null {
-  const main = keyEventOf(script, { from, to });
-  if (step === null && answers === null) {
-    return main === undefined ? null : headlineAt(script, to);
-  }
-  const last = headlineAt(script, to);
-  const letter = answers === null ? null : letterOf(answers.right);
-  const fallback = script.isLesson
-    ? (step?.name ?? answers?.choices[answers.right]?.label)
-    : undefined;
-  const text = step?.text ?? fallback ?? last.text;
-  if (step?.automatic !== undefined) return { ...last, text };
-  // The title card has shown the problem.
-  return { ...last, text: to === 0 ? text.slice(script.problem?.length).trim() : text, letter };
-}
-
-function headlineAt({ frames }: VideoScript, at: FrameIndex): TextCaption {
-  const frame = frames[at];
-  return { kind: 'text', text: frame?.headline ?? frame?.sentence ?? '', at, letter: null };
-}
-
 /** A question is read while what leads to it plays. A voice leaves the choices to the eye. Then five seconds are counted down. */
 function questionShots(
-  leadUp: readonly Move[],
-  question: QuestionInfo,
+  { cue, frame, motion: leadUp }: Part,
+  words: Extract<Caption, { kind: 'question' }>,
   spokenMs: SpokenMs,
 ): readonly Cut[] {
-  const frame = question.askedAt;
-  const words = { kind: 'question', at: frame, left: null } as const;
-  const line = { id: `question ${frame}`, label: 'question', text: question.ask };
-  const readMs = Math.max(readingMs(questionText(question)), msOf(line, spokenMs));
+  const line = { id: `cue ${cue}`, label: 'question', text: words.question.ask };
+  const readMs = Math.max(readingMs(subtitleOf(words) ?? ''), msOf(line, spokenMs));
   const motion = shortened(stretched(leadUp, readMs / 2), spokenMs(line) ?? Infinity);
   const pause = Array.from({ length: PAUSE_SECONDS }, (_, second) => ({
     frame,

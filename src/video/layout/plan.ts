@@ -2,12 +2,11 @@
 import type { Ms } from '#core/ids';
 import { isolate } from '#i18n/user-text';
 import type { FrameSource } from '../encoder/protocol';
-import t from '#texts/video-captions';
 import { chapterListOf, chaptersOf, cuesOf, vttOf, type Cue } from './captions';
 import { asMarkdown } from './file-text';
 import { posterOf, stillsOf, thumbnailOf, type VideoFrameState } from './frames';
 import type { Shot, VideoScript } from './script';
-import { clock, transcriptOf } from './transcript';
+import { transcriptOf } from './transcript';
 
 /** The source of a video's frames, and how many it has: `total`, of which `drawn` differ from the one before. */
 export function framesOf<Image>(
@@ -40,11 +39,11 @@ export async function companionsOf<Png>(
   draw: (shown: VideoFrameState) => Promise<Png>,
 ): Promise<Companions<Png>> {
   return {
-    captions: cuesOf(script, shots),
+    captions: cuesOf(shots),
     chapters: chaptersOf(shots),
     transcript: transcriptOf(script, shots),
-    poster: await draw(posterOf(script, shots)),
-    thumbnail: await draw(thumbnailOf(script, shots)),
+    poster: await draw(posterOf(shots)),
+    thumbnail: await draw(thumbnailOf(shots)),
   };
 }
 
@@ -62,13 +61,10 @@ export function companionFiles<Png>(video: Companions<Png>) {
 
 /** One of the videos in a joined video. */
 export interface JoinedPart {
-  /** Null for a playlist's slide. */
-  readonly script: VideoScript | null;
+  readonly script: VideoScript;
   readonly shots: readonly Shot[];
   /** The length of its file, which is that of its shots rounded to whole video frames. */
   readonly ms: Ms;
-  /** The title of the playlist's section that it belongs to. */
-  readonly section?: string | null;
 }
 
 /** The captions, chapters and transcript of videos that play one after another. */
@@ -76,23 +72,14 @@ export function joinedTextsOf(title: string, parts: readonly JoinedPart[]) {
   const captions: Cue[] = [];
   const chapters: Cue[] = [];
   const transcripts = [`# ${asMarkdown(isolate(title))}\n`];
-  for (const { script, shots, ms, section = null } of parts) {
+  for (const { script, shots, ms } of parts) {
     const fromMs = chapters.at(-1)?.toMs ?? 0;
-    const name =
-      script === null
-        ? (shots[0]?.chapter ?? '')
-        : `${script.scenario.number} ${script.scenario.title}`.trim();
-    const text = section === null ? name : t().sectionChapter(section, name);
+    const text = `${script.scenario.number} ${script.scenario.title}`.trim();
     chapters.push({ fromMs, toMs: fromMs + ms, text });
-    const cues = cuesOf(script ?? { questions: [] }, shots);
-    for (const cue of cues) {
+    for (const cue of cuesOf(shots)) {
       captions.push({ ...cue, fromMs: fromMs + cue.fromMs, toMs: fromMs + Math.min(ms, cue.toMs) });
     }
-    transcripts.push(
-      script === null
-        ? `## ${asMarkdown(isolate(name))} (${clock(fromMs)})\n\n${asMarkdown(shots[0]?.line?.text ?? '')}\n`
-        : transcriptOf(script, shots, fromMs),
-    );
+    transcripts.push(transcriptOf(script, shots, fromMs));
   }
   return { captions, chapters, transcript: transcripts.join('\n') };
 }

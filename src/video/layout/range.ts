@@ -1,8 +1,9 @@
 import type { FrameIndex, Ms } from '#core/ids';
 import { stemOf } from '#i18n/file-name';
 import { splitShots } from './frames';
-import { readingMs, shotsOf } from './pacing';
-import type { Shot, VideoScript } from './script';
+import { withLength } from './length';
+import { shotsOf, type PacingOptions } from './pacing';
+import { textCaption, type Part, type Shot, type VideoScript } from './script';
 import type { FrameFormat, Size } from './size';
 
 /** How long the last picture of a part stays at least, in ms. */
@@ -38,88 +39,99 @@ export function frameFormatOf(clip: Clip, { width, height }: Size): FrameFormat 
   return { width, height, shows: isClip(clip) ? shows : undefined };
 }
 
-/**
- * The shots of a clip; empty if a label is unknown, or if its last step comes before its first. It waits only where a
- * caption is about to be replaced: the last picture of a clip stays on the screen, and a GIF comes round again.
- */
-export function shotsOfClip(script: VideoScript, clip: Clip, pace: number): readonly Shot[] {
-  if (!isClip(clip)) return shotsOf(script, pace);
-  const last = script.frames.length - 1;
-  const first = clip.from === undefined ? { from: 0, to: 0 } : framesNamed(script, clip.from);
-  const to = clip.to === undefined ? last : framesNamed(script, clip.to)?.to;
-  if (first === undefined || to === undefined) return [];
-  const { from } = first;
-  // The question before the first step belongs to the step before that.
-  const questions = script.questions.filter(
-    ({ askedAt, answeredAt }) =>
-      clip.isStageAlone !== true && first.to <= askedAt && answeredAt <= to,
-  );
-  const changesCaption =
-    from === 0 || script.steps.some(({ frame }) => from <= frame && frame < to);
-  const waitsForReader = clip.isStageAlone !== true && changesCaption;
-  const all = shotsOf({ ...script, questions }, pace, { isClip: true, waitsForReader });
-  const shots = shotsBetween(all, { from, to });
-  const [opening] = shots;
-  if (opening === undefined) return [];
-  const before = { ...opening, ms: BEFORE_MS / pace, frame: from - 1, moves: false };
-  const whole = from === 0 ? shots : [before, ...shots];
-  if (waitsForReader) return whole;
-  return withShortStills(whole.map(withoutCard), LAST_MS / pace);
+/** How a video is timed. With `lengthMs`, it comes as near to that length as its captions allow. */
+export interface Timing extends Pick<PacingOptions, 'speech'> {
+  readonly pace: number;
+  readonly lengthMs?: Ms | undefined;
 }
 
-/** The frames that lead to a step, or the one frame that a number names. */
-function framesNamed({ steps, frames }: VideoScript, name: string) {
-  const at = steps.findIndex(({ label }) => label === name);
-  const to = steps[at]?.frame;
-  if (to !== undefined) return { from: (steps[at - 1]?.frame ?? -1) + 1, to };
+/** The shots of a video or of a clip; empty if a label is unknown, or if the last step comes before the first. */
+export function shotsOfClip(script: VideoScript, clip: Clip, timing: Timing): readonly Shot[] {
+  const { pace, speech, lengthMs } = timing;
+  const shots = isClip(clip) ? clipShots(script, clip, pace) : shotsOf(script, pace, { speech });
+  return lengthMs === undefined ? shots : withLength(shots, lengthMs);
+}
+
+/** A clip waits only where a caption is about to be replaced: its last picture stays on the screen, and a GIF comes round again. */
+function clipShots(script: VideoScript, clip: Clip, pace: number): readonly Shot[] {
+  const { parts: all } = script;
+  const first = rangeNamed(all, clip.from ?? all[0]?.label)?.[0];
+  const last = rangeNamed(all, clip.to ?? all.at(-1)?.label)?.[1];
+  if (first === undefined || last === undefined) return [];
+  if ((last.cue - first.cue || last.frame - first.frame) < 0) return [];
+  const parts = withoutQuestions(
+    all.slice(first.cue, last.cue + 1),
+    ({ cue }, answer) =>
+      clip.isStageAlone === true ||
+      cue === first.cue ||
+      (answer?.cue === last.cue && answer.frame > last.frame),
+  );
+  const waitsForReader = clip.isStageAlone !== true && (first.cue === 0 || parts.length > 1);
+  const whole = shotsOf({ ...script, parts }, pace, { isClip: true, waitsForReader });
+  const [from, to] = [parts[0]?.cue, parts.at(-1)?.cue];
+  const shots = whole.filter(
+    ({ cue, frame }) => (cue !== from || frame >= first.frame) && (cue !== to || frame <= last.frame),
+  );
+  const [opening, end] = [shots[0], shots.at(-1)];
+  if (opening === undefined || end === undefined) return [];
+  const before = { ...opening, ms: BEFORE_MS / pace, frame: opening.frame - 1, moves: false };
+  const framed = [
+    ...(opening.moves ? [before] : []),
+    ...shots,
+    ...(end === whole.at(-1) ? [] : [{ ...end, ms: LAST_MS / pace, moves: false }]),
+  ];
+  if (waitsForReader) return framed;
+  return withShortStills(framed.map(withoutTitle), LAST_MS / pace);
+}
+
+interface Place {
+  readonly cue: number;
+  readonly frame: FrameIndex;
+}
+
+/** The first and the last frame that lead to a step, or the one frame that a number names. */
+function rangeNamed(parts: readonly Part[], name = ''): readonly [Place, Place] | undefined {
+  const named = parts.filter(({ label }) => label === name);
+  const [first, last] = [named[0], named.at(-1)];
+  if (first !== undefined && last !== undefined)
+    return [{ cue: first.cue, frame: Math.min(first.from + 1, first.frame) }, last];
   const frame = /^\d+$/.test(name) ? Number(name) : NaN;
-  return frame < frames.length ? { from: frame, to: frame } : undefined;
+  const cue = parts.find((part) => part.from <= frame && frame <= part.frame)?.cue;
+  if (cue === undefined) return undefined;
+  const place = { cue, frame };
+  return [place, place];
+}
+
+/** What leads up to a question that is left out becomes the beginning of its answer. */
+function withoutQuestions(
+  parts: readonly Part[],
+  isLeftOut: (question: Part, answer: Part | undefined) => boolean,
+): readonly Part[] {
+  const isGone = (at: number): boolean =>
+    parts[at]?.words.kind === 'question' &&
+    (at === parts.length - 1 || isLeftOut(parts[at], parts[at + 1]));
+  return parts.flatMap((part, at) => {
+    if (isGone(at)) return at === parts.length - 1 ? { ...part, words: textCaption('') } : [];
+    const asked = parts[at - 1];
+    if (asked === undefined || !isGone(at - 1) || part.words.kind !== 'text') return part;
+    const { from, preludes = [] } = asked;
+    const motion = [...asked.motion, ...part.motion];
+    return { ...part, from, preludes, motion, words: textCaption(part.words.text) };
+  });
 }
 
 /** Without captions, a title card is only the stage. */
-function withoutCard(shot: Shot): Shot {
-  if (shot.words.kind !== 'card') return shot;
-  return { ...shot, words: { kind: 'text', text: shot.words.text, at: 0, letter: null } };
+function withoutTitle(shot: Shot): Shot {
+  return shot.line?.id === 'title' ? { ...shot, words: textCaption(shot.line.text) } : shot;
 }
 
 function withShortStills(shots: readonly Shot[], mostMs: Ms): readonly Shot[] {
   let stillMs = 0;
   return shots.flatMap((shot, at) => {
     if (shot.moves || shot.frame !== shots[at - 1]?.frame) stillMs = 0;
-    if (shot.moves) return shot;
+    if (shot.moves || shot.words.kind === 'card') return shot;
     const [kept] = splitShots([shot], mostMs - stillMs);
     stillMs += shot.ms;
     return kept;
   });
-}
-
-/**
- * The shots that show frames `from` to `to` inclusive: from the motion into the first frame (or the title, for frame
- * 0) until the last has been read. A question after the last frame is left out, because nothing would answer it.
- * Empty if the frames are not in the video.
- */
-export function shotsBetween(
-  shots: readonly Shot[],
-  { from, to }: { readonly from: FrameIndex; readonly to: FrameIndex },
-): readonly Shot[] {
-  const moveTo = (frame: FrameIndex): number =>
-    shots.findIndex((shot) => shot.moves && shot.frame === frame);
-  const begin = from === 0 ? 0 : moveTo(from);
-  if (begin === -1 || to < from) return [];
-  const next = moveTo(to + 1);
-  if (next === -1) return shots.slice(begin);
-  const nextWords = shots[next]?.words;
-  const part = shots.slice(begin, next);
-  const end = part.findLastIndex(
-    ({ words, moves }) => moves || (words !== nextWords && words.kind !== 'question'),
-  );
-  const last = part[end];
-  if (last === undefined) return [];
-  const text = last.words.kind === 'text' ? last.words.text : '';
-  const stood = part
-    .slice(0, end + 1)
-    .filter(({ words }) => words === last.words)
-    .reduce((sum, { ms }) => sum + ms, 0);
-  const ms = Math.max(LAST_MS, readingMs(text) - stood);
-  return [...part.slice(0, end + 1), { ...last, ms, moves: false }];
 }

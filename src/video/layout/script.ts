@@ -1,41 +1,66 @@
 import type { Box } from '#app/ui/layout/geometry';
 import type { Phase } from '#engine/playback/transition';
 import type { FrameIndex, Ms } from '#core/ids';
-import type {
-  StepInfo,
-  FrameSentence,
-  QuestionInfo,
-  ScenarioSummary,
-} from '#worker/protocol/index';
+import type { Slide } from '#lessons/slide';
+import type { FrameSentence, QuestionInfo, ScenarioSummary } from '#worker/protocol/index';
 
-/** Everything needed to make a video of a scenario: the worker's data about its run, without any drawing. */
+/** Everything needed to make a video of a document, as plain data without any drawing. */
 export interface VideoScript {
   readonly scenario: Pick<ScenarioSummary, 'id' | 'number' | 'title' | 'summary'>;
   readonly modelTitle: string;
-  /** Every frame of the run, in order. */
-  readonly frames: readonly FrameSentence[];
-  /** For every frame, the playing time of the transition to it, in ms. */
-  readonly durations: readonly number[];
-  /** For every frame, what moves on the way to it. A frame that has no entry plays as on the page. */
-  readonly spans?: readonly (readonly Span[])[];
-  readonly steps: readonly StepInfo[];
-  readonly questions: readonly QuestionInfo[];
-  /** Frames at which something breaks, ascending. */
-  readonly faults: readonly FrameIndex[];
-  /** Set for a Try it, whose frames are the values of its slider, and whose steps are its regions. */
+  readonly parts: readonly Part[];
+  /** Set for a Try it, whose frames are the values of its slider, and whose parts are its regions. */
   readonly isSweep?: true;
-  /** Set where an author wrote the steps. The video then shows no event's own sentence, and ends at the last step. */
+  /** Set where an author wrote the steps. */
   readonly isLesson?: boolean;
-  /** What the title card says instead of the summary. The opening step's text begins with it. */
+  /** What the title card says instead of the summary. */
   readonly problem?: string | undefined;
   /** The frame that shows the problem. */
   readonly problemAt?: FrameIndex | undefined;
-  readonly takeaway?: string | undefined;
+  /** The slide that sums a lesson up. */
+  readonly closing?: Slide | undefined;
   /** Where any copy of the site has this scenario, relative to its root. */
   readonly path?: string | undefined;
   /** The public URL on the closing card. */
   readonly link?: string | undefined;
 }
+
+/** What a video needs to know of a cue. Its frames are those of the cue's own run or comparison. */
+export interface Part {
+  /** The index of its cue, by which its pictures are found. */
+  readonly cue: number;
+  readonly label: string;
+  /** Names the recording of its line, if `label` belongs to a later step. */
+  readonly lineLabel?: string;
+  readonly name: string;
+  /** Where its movement starts, and where it rests. */
+  readonly from: FrameIndex;
+  readonly frame: FrameIndex;
+  /** Whether its motion goes on from the picture at which the part before it rests. */
+  readonly follows?: boolean;
+  /** What plays before the part's own motion, and has no caption. */
+  readonly preludes?: readonly Prelude[];
+  /** At the page's speed. */
+  readonly motion: readonly Move[];
+  /** One for each frame that `motion` reaches. */
+  readonly events: readonly FrameSentence[];
+  readonly words: Caption;
+  /** The frame from which `words` are true, and what is shown until then. */
+  readonly eventAt?: FrameIndex;
+  readonly before?: string;
+  /** The part with the greatest is held longest. */
+  readonly harm?: number;
+}
+
+export interface Prelude {
+  readonly words: TextCaption;
+  readonly motion: readonly Move[];
+  /** Its last picture stays for what the motion leaves of this time. */
+  readonly leastMs?: Ms;
+}
+
+/** A shot before it has words. */
+export type Move = Pick<Shot, 'frame' | 'moves' | 'progress'> & Span;
 
 /** A part of a transition in which the stage does one kind of thing. */
 export interface Span {
@@ -56,17 +81,6 @@ interface Detail {
   readonly isNew: boolean;
 }
 
-/** A slide as a playlist has it. */
-export interface Slide {
-  readonly slide: 'title' | 'section' | 'summary' | 'decision';
-  readonly heading: string;
-  readonly text: string;
-  readonly note: string;
-  readonly picture?: { readonly data: string; readonly description: string };
-  readonly code?: string;
-  readonly link?: string;
-}
-
 /** The text of a video frame. */
 export type Caption =
   /** The title below the stage, for the poster and the thumbnail. */
@@ -78,26 +92,27 @@ export type Caption =
       readonly text: string;
       readonly shows?: FrameIndex | undefined;
     }
-  /** A step's narration or a frame's sentence, true at frame `at`. `letter` is the choice that it proves correct, or null. */
-  | {
-      readonly kind: 'text';
-      readonly text: string;
-      readonly at: FrameIndex;
-      readonly letter: string | null;
-      /** A voice says the text, so the screen shows only its headline. */
-      readonly isSpoken?: true;
-      /** The step's event is yet to come, so the text is only its name. */
-      readonly isName?: true;
-    }
-  /** The caption of a press in a deck of slides, under its own `lead`. */
-  | {
-      readonly kind: 'press';
-      readonly text: string;
-      readonly lead: string | null;
-      readonly letter: string | null;
-    }
+  | TextCaption
   /** `left`: whole seconds of the pause that are left; null before and after the pause. */
-  | { readonly kind: 'question'; readonly at: FrameIndex; readonly left: number | null };
+  | { readonly kind: 'question'; readonly question: QuestionInfo; readonly left: number | null };
+
+/** A step's narration or a frame's sentence. */
+export interface TextCaption {
+  readonly kind: 'text';
+  readonly text: string;
+  /** A line above the text, which can be empty. */
+  readonly lead: string;
+  /** The choice that the text proves correct, or null. */
+  readonly letter: string | null;
+  /** A voice says the text, so the screen shows only its headline. */
+  readonly isSpoken?: true;
+  /** The step's event is yet to come, so the text is only its name. */
+  readonly isName?: true;
+}
+
+export function textCaption(text: string, lead = ''): TextCaption {
+  return { kind: 'text', text, lead, letter: null };
+}
 
 /** What a voice says in one piece. */
 export interface Line {
@@ -114,6 +129,7 @@ export interface Line {
 export interface Shot extends Pick<Span, 'detail' | 'slowdownMax'> {
   /** The duration in ms of video. */
   readonly ms: Ms;
+  readonly cue: Part['cue'];
   readonly frame: FrameIndex;
   /** Whether the frame is reached from the one before during the shot; else it stands. */
   readonly moves: boolean;
@@ -124,9 +140,6 @@ export interface Shot extends Pick<Span, 'detail' | 'slowdownMax'> {
   readonly line?: Line | undefined;
   /** The name of the step that this shot belongs to. */
   readonly chapter: string;
-}
-
-/** Letter of a choice: A for 0. */
-export function letterOf(choice: number): string {
-  return String.fromCharCode(65 + choice);
+  /** Set on the still of the part with the harm. */
+  readonly isHarm?: boolean;
 }

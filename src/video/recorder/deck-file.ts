@@ -1,7 +1,6 @@
 /** Has the page export a deck, as its dialog does, and fetches the file. */
 import { readFile } from 'node:fs/promises';
 import type { DeckRequest } from '#cli/subcommand';
-import { siteUrlOf } from '#site/document';
 import { progressOf } from './progress';
 import { openStage, type Site } from './stage';
 
@@ -21,8 +20,7 @@ export async function deckFileOf(site: Site, { lang, ...request }: DeckRequest) 
   // If the export fails, closing the browser rejects the wait.
   download?.catch(() => undefined);
   try {
-    const siteUrl = siteUrlOf(process.env['SITE_URL']);
-    const warnings = await stage.exportDeck({ ...request, siteUrl });
+    const warnings = await stage.exportDeck(request);
     const content = await (download === null
       ? page.pdf({ preferCSSPageSize: true, printBackground: true, tagged: true })
       : readFile(await (await download).path()));

@@ -9,7 +9,7 @@ const FORMATS = ['webm', 'mp4', 'gif'] as const;
 const SIZES = ['1280x720', '1920x1080', '3840x2160'] as const;
 
 export const OPTIONS_HELP = `  --course          only the lessons of the course, both parts
-  --join            with --course or one playlist: also joins the videos and slides into one, with a chapter for each
+  --join            with --course: also joins the videos into one, with a chapter for each. A talk is one video anyway
   --voice COMMAND   speaks each caption with a program that reads standard input and writes the WAV file {out}:
                       eSpeak NG   "espeak-ng --stdin -w {out}"; add -v VOICE for another language
                       Piper       "python3 -m piper -m en_US-lessac-medium -f {out}", after pip install piper-tts
@@ -36,6 +36,8 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
   --fps N           1 to 60 (30); 30 or 60 move smoothly
   --theme NAME      light or dark (light)
   --pace N          2 is twice as fast, 0.5 half (1); speech keeps its speed
+  --length SECONDS  a target length, instead of --pace. Motion and pauses give way, but no caption gets less time
+                    than it takes to read or say. If that is too long, the video is as short as it can be
   --format NAME     ${FORMATS.join(', ')} (webm); an MP4 has H.264 if the browser can encode it, or VP9
   --out DIR         where to (films)
   --live FILE       records what a script does on the page, such as e2e/videos/first-look.mjs; can be given again
@@ -68,7 +70,8 @@ export function optionsOf(args: string[]) {
       size: { type: 'string' },
       fps: { type: 'string', default: '30' },
       theme: { type: 'string', default: 'light' },
-      pace: { type: 'string', default: '1' },
+      pace: { type: 'string' },
+      length: { type: 'string' },
       format: { type: 'string', default: 'webm' },
       out: { type: 'string', default: 'films' },
       seconds: { type: 'string' },
@@ -88,18 +91,20 @@ export function optionsOf(args: string[]) {
       '--course records the lessons of the course and cannot be combined with a scenario, --model, --live or --check',
     );
   if (values.join && !values.course && positionals.length !== 1)
-    throw new Error('--join needs --course or one playlist');
+    throw new Error('--join needs --course or one talk');
   if (values.join && (values.check || values.model !== undefined))
     throw new Error('--join cannot be combined with --model or --check');
-  if (values.join && values.format === 'gif')
+  if (values.join && values.course && values.format === 'gif')
     throw new Error('--join needs --format webm or mp4, because a GIF has no chapters');
   if (isLive && (values.check || values.model !== undefined || positionals.length > 0))
     throw new Error('--live names what is recorded: no scenario, model or check goes with it');
-  const added = (['voice', 'audio', 'script', 'link', 'vertical', 'lang'] as const).find(
+  const added = (['voice', 'audio', 'script', 'link', 'vertical', 'lang', 'length'] as const).find(
     (name) => values[name],
   );
   if (added !== undefined && (isLive || values.check))
     throw new Error(`--${added} cannot be combined with --live or --check`);
+  if (values.length !== undefined && values.pace !== undefined)
+    throw new Error('--length and --pace cannot be combined; choose one');
   const clip = { from: values.from, to: values.to, isStageAlone: values['stage-alone'] };
   const forWhole = (['voice', 'audio', 'script', 'join', 'check'] as const).find(
     (name) => values[name],
@@ -141,6 +146,7 @@ export function optionsOf(args: string[]) {
     frame,
     clip,
     scenarios: positionals,
+    join: values.join && values.course,
     hasSound,
     lang,
     link: values.link === undefined ? undefined : webLink(values.link),
@@ -149,7 +155,8 @@ export function optionsOf(args: string[]) {
     format: oneOf('format', values.format, FORMATS),
     model: values.model === undefined ? null : oneOf('model', values.model, ['minikafka', 'kafka']),
     fps: number('fps', values.fps, 1, 60),
-    pace: number('pace', values.pace, 0.1, 20),
+    pace: number('pace', values.pace ?? '1', 0.1, 20),
+    lengthMs: values.length === undefined ? undefined : 1_000 * number('length', values.length, 1, 36_000),
     seconds:
       values.seconds === undefined ? Infinity : number('seconds', values.seconds, 0.1, 36_000),
   };

@@ -2,20 +2,22 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isFigureLesson } from '#content/essay/figure-lessons';
-import type { PlaylistToJoin, ResolvedNames } from '#cli/subcommand';
+import type { ResolvedNames } from '#cli/subcommand';
+import { comparisonHashOf } from '#files/link-route';
+import { textSlide } from '#lessons/slide';
 import { linkProblem } from '#files/slide-link';
 import { loadLanguage } from '#i18n/load';
 import { choose } from '#i18n/texts';
 import { siteUrlOf } from '#site/document';
 import type { ScenarioSummary } from '#worker/protocol/index';
 import { linesOf } from '../layout/captions';
-import { cardOf, playlistCard } from '../layout/cards';
+import { cardOf } from '../layout/cards';
 import { beginningOf } from '../layout/frames';
-import { shotsOf, shotsOfCard } from '../layout/pacing';
+import { missedLength } from '../layout/length';
 import { companionsOf, framesOf, joinedTextsOf, type JoinedPart } from '../layout/plan';
 import { isClip, shotsOfClip } from '../layout/range';
-import type { Slide, VideoScript } from '../layout/script';
+import type { VideoScript } from '../layout/script';
+import video from '#texts/video';
 import videoCaptions from '#texts/video-captions';
 import { opensElsewhere, publicUrlOf } from '#input/link-reach';
 import { publish } from './gallery';
@@ -27,7 +29,7 @@ import { soundtrackOf, type Speech } from './speech/soundtrack';
 import { openStage, type Site, type Stage } from './stage';
 import { writeVideoFile, writeWhole } from './video-file';
 
-type Subject = ResolvedNames['subjects'][number] | { readonly id: string; readonly slide: Slide };
+type Subject = ResolvedNames['subjects'][number];
 type Listed = Pick<ScenarioSummary, 'id' | 'number' | 'modelId'>;
 type Part = JoinedPart & { readonly id: string; readonly file: string };
 
@@ -73,19 +75,19 @@ export async function recordScenarios(
     const hints = new Set<string>();
     for (const [at, subject] of subjects.entries()) {
       // A page keeps what it has shown, so a new one for each video keeps the memory level.
-      if (!isSlide(subject) && (at > 0 || videos.length > 1)) {
+      if (at > 0 || videos.length > 1) {
         await job.stage.close();
         job.stage = await openStage(site, options);
       }
       const place = subjects.length === 1 ? '' : ` (${at + 1} of ${subjects.length})`;
       const part = await recordOne(job, subject, speeches[at], place);
-      if (options.join)
-        parts.push({ ...part, section: names.playlist?.chapters[at]?.section ?? null });
-      if (part.script !== null && part.script.link === undefined && !isClip(options.clip))
+      if (options.join) parts.push(part);
+      const { link, parts: shown } = part.script;
+      if (link === undefined && !isClip(options.clip) && shown.at(-1)?.words.kind !== 'card')
         hints.add(NO_LINK);
       for (const hint of part.hints) hints.add(hint);
     }
-    if (options.join) await joinParts(job, parts, names.playlist);
+    if (options.join) await joinParts(job, parts);
     for (const hint of hints) console.log(hint);
   } finally {
     rmSync(workDir, { recursive: true, force: true });
@@ -94,26 +96,10 @@ export async function recordScenarios(
 
 const NO_LINK = 'For a link with a QR code on the closing card, add --link URL or set SITE_URL.';
 
-const isSlide = (subject: Subject) => typeof subject !== 'string' && 'slide' in subject;
-/** A comparison is named by its URL hash, such as `kips/lost-record`. */
-const isComparison = (name: string) => /^(#\/)?(kips|versus|compare)\//.test(name);
-
-const isUnlisted = (name: string) => isComparison(name) || isFigureLesson(name);
-
-/** A joined playlist is recorded in its own order, with its slides. */
-function subjectsOf(
-  all: readonly Listed[],
-  options: RecordOptions,
-  { subjects, playlist }: ResolvedNames,
-): readonly Subject[] {
-  const files = subjects.filter((one) => typeof one !== 'string');
-  if (options.join && playlist !== null)
-    return playlist.chapters.map(({ id, slide }) =>
-      slide ? { id, slide } : (files.find((file) => file.id === id) ?? id),
-    );
-  const names = subjects.filter((one) => typeof one === 'string');
-  const scenarios = names.filter((name) => !isUnlisted(name));
-  const others = [...files, ...names.filter(isUnlisted)];
+/** The catalogue's scenarios come first, in its order. */
+function subjectsOf(all: readonly Listed[], options: RecordOptions, { subjects }: ResolvedNames): readonly Subject[] {
+  const scenarios = all.map(({ id }) => id).filter((id) => subjects.includes(id));
+  const others = subjects.filter((one) => typeof one !== 'string' || !scenarios.includes(one));
   if (others.length > 0 && scenarios.length === 0) return others;
   return [...scenariosOf(all, { ...options, scenarios }), ...others];
 }
@@ -132,16 +118,12 @@ export function scenariosOf(all: readonly Listed[], { scenarios, model, course }
     .filter((id) => scenarios.length === 0 || scenarios.includes(id));
 }
 
-/** Opens a subject on the stage, and returns its id, its shots and its script, which is null for a slide. */
+/** Opens a subject on the stage, and returns its id, its shots and its script. */
 async function openSubject({ stage, options, signal }: Job, subject: Subject, speech?: Speech) {
   signal.throwIfAborted();
   const siteUrl = siteUrlOf(process.env['SITE_URL']);
-  if (isSlide(subject)) {
-    const card = playlistCard(subject.slide, siteUrl);
-    return { id: subject.id, script: null, shots: shotsOfCard(card, options.pace, { speech }) };
-  }
   const opened = await (typeof subject === 'string'
-    ? stage[isComparison(subject) ? 'openComparison' : 'open'](subject)
+    ? stage[comparisonHashOf(subject) === null ? 'open' : 'openComparison'](subject)
     : 'tryAt' in subject
       ? stage.open(subject.lesson, subject.tryAt)
       : stage.open(subject.code ?? subject));
@@ -150,21 +132,19 @@ async function openSubject({ stage, options, signal }: Job, subject: Subject, sp
     (siteUrl === null ? opened.link : (publicUrlOf(siteUrl, opened.path) ?? undefined));
   const script = { ...opened, link };
   const id = typeof subject === 'string' ? script.scenario.id : subject.id;
-  if (!isClip(options.clip))
-    return { id, script, shots: shotsOf(script, options.pace, { speech }) };
-  if (options.clip.isStageAlone && typeof subject === 'string' && isComparison(subject))
-    throw new Error('a comparison has two stages, so --stage-alone does not apply to it');
-  return { id, script, shots: clipOf(script, options) };
+  return { id, script, shots: shotsOf(script, options, speech) };
 }
 
-/** Throws if the steps are unknown or in the wrong order. */
-function clipOf(script: VideoScript, { clip, pace }: RecordOptions) {
-  const shots = script.isSweep && (clip.from ?? clip.to) ? [] : shotsOfClip(script, clip, pace);
-  if (shots.length > 0) return shots;
-  if (script.isSweep)
+/** Throws if a clip's steps are unknown or in the wrong order. */
+function shotsOf(script: VideoScript, options: RecordOptions, speech: Speech | undefined) {
+  const { clip } = options;
+  if (script.isSweep && (clip.from ?? clip.to))
     throw new Error('a Try it has no steps, so --from and --to do not apply to it');
-  const labels = script.steps.map(({ label }) => `“${label}”`).join(', ');
-  throw new Error(`--from and --to name steps of ${script.scenario.id} in this order: ${labels}`);
+  const shots = shotsOfClip(script, clip, { ...options, speech });
+  if (shots.length > 0) return shots;
+  const labels = new Set(script.parts.flatMap(({ label }) => (label ? `“${label}”` : [])));
+  const order = [...labels].join(', ');
+  throw new Error(`--from and --to name steps of ${script.scenario.id} in this order: ${order}`);
 }
 
 async function recordOne(job: Job, subject: Subject, speech: Speech | undefined, place: string) {
@@ -172,7 +152,11 @@ async function recordOne(job: Job, subject: Subject, speech: Speech | undefined,
   const { script, ...whole } = await openSubject(job, subject, speech);
   const shots = beginningOf(whole.shots, options.seconds * 1_000);
   const id = whole.id + options.suffix;
-  const file = join(script === null ? job.workDir : options.out, `${id}.${options.format}`);
+  const { lengthMs } = options;
+  const nearest = missedLength(whole.shots, lengthMs);
+  const missed = nearest === null ? [] : [video().lengthMissed((lengthMs ?? 0) / 1_000, nearest)];
+  for (const warning of [...script.warnings, ...missed]) console.warn(`record: ${id}: ${warning}`);
+  const file = join(options.out, `${id}.${options.format}`);
   let [frame, position] = [0, 0];
   const { source, total, drawn } = framesOf(shots, options.fps, (shown, index) => {
     [frame, position] = [index, Math.ceil(shown.position)];
@@ -181,26 +165,22 @@ async function recordOne(job: Job, subject: Subject, speech: Speech | undefined,
   });
   const progress = progressOf(id + place, total);
   const sound = speech && soundtrackOf(shots, speech, options.fps);
-  const video = await writeVideoFile({ ...job, file, sound }, source).catch((cause: unknown) => {
+  const written = await writeVideoFile({ ...job, file, sound }, source).catch((cause: unknown) => {
     const where = `${id}, video frame ${frame} of ${total} (frame ${position} of the run)`;
     throw new Error(`${where}: ${(cause as Error).message}`, { cause });
   });
-  progress.done(`${video.summary}, ${drawn} frames drawn`);
-  if (script !== null) {
+  progress.done(`${written.summary}, ${drawn} frames drawn`);
     const about = { ...script.scenario, id, modelTitle: script.modelTitle };
     publish(options, about, await companionsOf(script, shots, stage.picture), job.order);
-  }
-  return { ...video, id, file, script, shots };
+  return { ...written, id, file, script, shots };
 }
 
-async function joinParts(job: Job, parts: readonly Part[], playlist: PlaylistToJoin | null) {
+async function joinParts(job: Job, parts: readonly Part[]) {
   const { stage, options } = job;
-  const id = (playlist?.id ?? 'course') + options.suffix;
-  const title = playlist?.title ?? videoCaptions().courseTitle;
-  const card = cardOf({ slide: 'title', heading: title, text: '', note: '' });
-  const opening = parts[0]?.shots[0]?.words ?? card;
-  const words = title === '' || playlist?.chapters[0]?.slide?.slide === 'title' ? opening : card;
-  const thumbnail = await stage.picture({ position: 0, words });
+  const id = `course${options.suffix}`;
+  const title = videoCaptions().courseTitle;
+  const words = cardOf(textSlide('title', title, []));
+  const thumbnail = await stage.picture({ cue: -1, position: 0, words });
   // An MP4's index stays in memory until the end, and takes less than the page frees.
   await stage.close();
   const seconds = parts.reduce((sum, { ms }) => sum + ms / 1_000, 0);
@@ -213,7 +193,7 @@ async function joinParts(job: Job, parts: readonly Part[], playlist: PlaylistToJ
     }),
   );
   progress.done(`${seconds.toFixed(1)} s of video joined, ${(bytes / 1e6).toFixed(1)} MB`);
-  const first = parts.find(({ script }) => script !== null);
+  const [first] = parts;
   const poster = first ? readFileSync(join(options.out, `${first.id}.png`)) : thumbnail;
   const about = { id, title, summary: 'One video, with a chapter for each lesson.' };
   publish(options, about, { ...joinedTextsOf(title, parts), poster, thumbnail }, job.order);

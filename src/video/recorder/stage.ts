@@ -7,6 +7,7 @@ import type {
   JSHandle,
   Page,
 } from 'playwright';
+import { siteUrlOf } from '#site/document';
 import type { VideoFrameState } from '../layout/frames';
 import type { DeckTask, Recording } from '../recording.svelte';
 import type { RecordOptions } from './options';
@@ -66,6 +67,8 @@ export async function openStage(site: Site, { width, height, theme, lang, frame 
   await idle();
   await waitForFonts(page);
   if (frame?.shows !== undefined) await recording.evaluate((it, size) => (it.size = size), frame);
+  const siteUrl = siteUrlOf(process.env['SITE_URL']);
+  await recording.evaluate((it, url) => (it.siteUrl = url), siteUrl);
   return {
     page,
     close: () => page.context().close(),
@@ -82,6 +85,7 @@ export async function openStage(site: Site, { width, height, theme, lang, frame 
       recording.evaluate((it, given) => it.show(given), shown).then(capture, rethrow),
     exportDeck: (task: DeckTask) =>
       recording.evaluate((it, given) => it.exportDeck(given), task).catch(rethrow),
+    answerFrame: () => recording.evaluate((it) => it.answerFrame()),
     deckProgress: () => recording.evaluate((it) => it.progress),
     stageOnly: (view: Parameters<Recording['showStage']>[0]) =>
       recording.evaluate((it, given) => it.showStage(given), view).then(capture, rethrow),

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { FrameContent } from '../subject';
-  import SubjectFrame from '../SubjectFrame.svelte';
+  import VideoFrame from '../VideoFrame.svelte';
 
   /** A deck as the only thing that the browser prints. The screen does not show it, but a slide needs a layout to fit its text. */
   const { pages, theme }: { pages: readonly FrameContent[]; theme: 'light' | 'dark' } = $props();
@@ -8,7 +8,7 @@
 
 <div class="slide-pages" data-theme={theme} data-testid="slide-pages">
   {#each pages as content, at (at)}
-    <div><SubjectFrame {content} /></div>
+    <div><VideoFrame {content} /></div>
   {/each}
 </div>
 

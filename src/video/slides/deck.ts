@@ -1,136 +1,95 @@
+import type { Session } from '#app/run/session.svelte.ts';
 import { DECK_SLIDES_MAX } from '#core/limits';
-import { readTryPosition } from '#input/try-position';
-import type { Playlist } from '#lessons/playlist';
-import type { RunInfo } from '#worker/protocol/index';
-import { Moments } from '#app/run/moments';
-import { Session } from '#app/run/session.svelte.ts';
-import type { Simulator } from '#app/run/simulator';
-import { legsOf, longestMovementMs } from '#present/legs';
-import type { StepReference } from '#present/lookahead';
+import { exportedNotes, type Cue } from '#cues/cue';
+import type { CuedDocument } from '#cues/document.svelte.ts';
+import { movesOf } from '#cues/scene';
+import { answerLine } from '#cues/stops';
+import { firstSentence } from '#i18n/words';
+import { linesOf, textSlide } from '#lessons/slide';
 import t from '#texts/slides';
-import { videoMs } from '../layout/frames';
-import { movesOf, scaled } from '../layout/motion';
-import type { Shot } from '../layout/script';
+import { captionOf, exportedCues, subtitleOfDocument } from '../exported-cues';
+import { cardOf } from '../layout/cards';
+import type { VideoFrameState } from '../layout/frames';
+import type { Caption, Shot } from '../layout/script';
 import type { FrameFormat } from '../layout/size';
-import { allPages } from '../script-of-run';
-import type { FrameContent } from '../subject';
-import { pressesOfRun, pressesOfTalk, type Press } from './presses';
+import { headlineOf } from '../parts';
+import { sceneLoaderOf, type FrameContent } from '../subject';
 
 /** A slide in px, which at 96 px to the inch is PowerPoint's widescreen size. */
 export const SLIDE: FrameFormat = { width: 1_280, height: 720, shows: 'stage and caption' };
 /** A player stops on a clip's last image, and an encoder needs a few images to sharpen it. */
 const REST_MS = 400;
 
-export type DeckSubject = { readonly playlist: Playlist } | { readonly run: RunInfo };
-
-/** A talk or a run as slides, with one for each press. Its runs stay open in the worker until `close`. */
-export class Deck {
-  presses: readonly Press[] = [];
-  readonly title: string;
-  private readonly runs = new Map<string, Promise<RunInfo>>();
-
-  private constructor(
-    private readonly session: Session,
-    subject: DeckSubject,
-  ) {
-    ({ title: this.title } = 'playlist' in subject ? subject.playlist : subject.run);
-  }
-
-  /** Plans a deck, calls `use` with it, and frees its runs. Throws if it has too many slides, or a run does not open. */
-  static async use<Result>(
-    simulator: Simulator,
-    subject: DeckSubject,
-    { siteUrl, signal }: { siteUrl: string | null; signal: AbortSignal },
-    use: (deck: Deck) => Promise<Result>,
-  ): Promise<Result> {
-    // The page's own session would ask only about the partition that it has open.
-    const session = new Session(simulator);
-    const deck = new Deck(session, subject);
-    const planner = { session, siteUrl, signal, open: deck.open };
-    try {
-      checkLength('playlist' in subject ? subject.playlist.items : subject.run.steps);
-      await session.refreshCatalogue();
-      deck.presses = await ('playlist' in subject
-        ? pressesOfTalk(subject.playlist, planner)
-        : pressesOfRun(await deck.reopen(subject.run), planner));
-      checkLength(deck.presses);
-      return await use(deck);
-    } finally {
-      await deck.close();
-    }
-  }
-
-  /** The movement of a press, as a presentation plays it; empty if nothing moves. */
-  async shotsOf({ run, from, shown: { position: to, words } }: Press): Promise<readonly Shot[]> {
-    if (run === undefined || from === undefined) return [];
-    const { session } = this;
-    const durations = await allPages(to + 1, async (range) => {
-      const { runId } = run;
-      return (await session.request({ type: 'durations', runId, ...range })).durations;
-    });
-    const legs = legsOf(
-      { from, to, start: from },
-      run.steps.map(({ frame }) => frame),
-      { leastMs: 0, mostMs: longestMovementMs(run, session.catalogue) },
-    );
-    const motion = legs.flatMap(({ frame, mostMs }, at) => {
-      const range = { from: (legs[at - 1]?.frame ?? from) + 1, to: frame };
-      const moves = movesOf({ durations, faults: [] }, range).filter(({ ms }) => ms > 0);
-      return scaled(moves, Math.min(mostMs, videoMs(moves)));
-    });
-    if (motion.length === 0) return [];
-    const rest = { ms: REST_MS, frame: to, moves: false };
-    return [...motion, rest].map((shot) => ({ ...shot, words, chapter: '' }));
-  }
-
-  /** Loads all that `SubjectFrame` needs to draw a press at rest, or at a position of its movement. */
-  contentLoader({ run, charted, shown: rest }: Press, format: FrameFormat) {
-    const moments = run && new Moments(this.session, run.runId);
-    const scenario = { id: run?.scenarioId ?? '', number: '', title: this.title, summary: '' };
-    return async (shown = rest): Promise<FrameContent> => ({
-      ...format,
-      ...(moments && { run, moment: await moments.at(shown.position) }),
-      ...(charted && { charted }),
-      scenario,
-      shown,
-    });
-  }
-
-  private readonly open = (step: StepReference): Promise<RunInfo> => {
-    const { scenarioId, beat } = step;
-    const at = readTryPosition(beat) === null ? null : beat;
-    const key = JSON.stringify([scenarioId, at]);
-    const run =
-      this.runs.get(key) ??
-      this.session
-        .request({ type: 'openScenario', scenarioId, at, keepsPlace: true })
-        .then((opened) => opened.run);
-    this.runs.set(key, run);
-    return run;
-  };
-
-  private reopen({ runId }: RunInfo): Promise<RunInfo> {
-    const opening = this.session.request({
-      type: 'openRun',
-      runId,
-      frame: null,
-      ignoresSize: true,
-    });
-    const run = opening.then((opened) => opened.run);
-    this.runs.set(runId, run);
-    return run;
-  }
-
-  private async close(): Promise<void> {
-    await Promise.allSettled(
-      [...this.runs.values()].map(async (run) =>
-        this.session.request({ type: 'closeRun', runId: (await run).runId }),
-      ),
-    );
-    await this.session.close();
-  }
+/** What one press of a clicker shows. */
+export interface Press {
+  /** The picture at rest. */
+  readonly shown: VideoFrameState;
+  readonly notes: string;
 }
 
-function checkLength({ length }: readonly unknown[]): void {
-  if (length > DECK_SLIDES_MAX) throw new Error(t().tooManySlides(DECK_SLIDES_MAX));
+/** A document as slides, with one for each cue. */
+export interface Deck {
+  readonly title: string;
+  readonly presses: readonly Press[];
+  /** The movement of a press, as a presentation plays it; empty if nothing moves. */
+  shotsOf(press: Press): Promise<readonly Shot[]>;
+  /** A press at rest, or a position of its movement. */
+  contentOf(shown: VideoFrameState, format: FrameFormat): Promise<FrameContent>;
+}
+
+/** No audience chooses at a decision, so all of its consequences follow in turn. Throws if there are too many slides. */
+export async function deckOf(document: CuedDocument, siteUrl: string | null): Promise<Deck> {
+  const { session, title } = document;
+  await document.loadAllCases();
+  const cues = exportedCues(document, siteUrl);
+  const words = cardOf(textSlide('title', title, [subtitleOfDocument(document)]));
+  const presses: Press[] =
+    cues[0]?.kind === 'slide' ? [] : [{ shown: { cue: -1, position: 0, words }, notes: '' }];
+  if (presses.length + cues.length > DECK_SLIDES_MAX)
+    throw new Error(t().tooManySlides(DECK_SLIDES_MAX));
+  for (const [at, cue] of cues.entries()) {
+    const caption = captionOf(cue, await summaryOf(session, cue));
+    const shown = { cue: at, position: cue.kind === 'slide' ? 0 : cue.frame, words: caption };
+    presses.push({ shown, notes: notesOf(cue, caption, cues).filter(Boolean).join('\n') });
+  }
+  const sceneAt = sceneLoaderOf(session, cues);
+  return {
+    title,
+    presses,
+    async shotsOf({ shown }) {
+      const cue = cues[shown.cue];
+      const motion = (cue ? await movesOf(session, cue) : []).filter(({ ms }) => ms > 0);
+      if (motion.length === 0) return [];
+      return [
+        ...motion.map(({ frame, ms }) => ({ frame, ms, moves: true })),
+        { frame: shown.position, ms: REST_MS, moves: false },
+      ].map((shot) => ({ ...shot, cue: shown.cue, words: shown.words, chapter: '' }));
+    },
+    contentOf: async (shown, format) => ({ ...(await sceneAt(shown)), ...format, scenario: null, shown }),
+  };
+}
+
+/** The caption of a frame that no author has described. */
+async function summaryOf(session: Session, cue: Cue): Promise<string> {
+  if (cue.kind !== 'step' || cue.text !== null) return '';
+  const range = { runId: cue.run.runId, from: cue.frame, to: cue.frame + 1 };
+  return headlineOf((await session.request({ type: 'sentences', ...range })).sentences[0]);
+}
+
+/** The speaker's notes, or else the words on the slide, and what the slide does not show. */
+function notesOf(cue: Cue, caption: Caption, cues: readonly Cue[]): readonly string[] {
+  const notes = exportedNotes(cue);
+  if (cue.kind === 'slide') return notes === '' ? linesOf(cue.slide.blocks) : [notes];
+  if (cue.kind === 'comparison') return [notes || cue.text];
+  if (cue.kind === 'guess' || cue.kind === 'result') {
+    // The notes introduce a Try it, and need not be true of its later cases.
+    const first = cues.find(({ step }) => step === cue.step);
+    const isFirstCase = first?.kind === 'guess' && first.run === cue.run;
+    return [isFirstCase ? notes : '', cue.run.steps[0]?.text ?? cue.run.tryIt.result.headline];
+  }
+  const omitted = cue.run.steps
+    .filter(({ frame }) => cue.legs.slice(0, -1).some((leg) => leg.frame === frame))
+    .map(({ text, name }) => t().fastForwarded(firstSentence(text ?? name)));
+  if (cue.kind === 'question') return [notes, answerLine(cue.question), ...omitted];
+  return [notes || ('text' in caption ? caption.text : ''), ...omitted];
 }

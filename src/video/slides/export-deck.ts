@@ -1,17 +1,17 @@
 /** The page's side of `isrscope export` for PowerPoint and PDF. */
 import type { ExportSubject } from '#files/single-file';
-import { series } from '#i18n/words';
+import { CuedDocument, type CueSubject } from '#cues/document.svelte.ts';
 import type { RunContext } from '#app/run/context';
 import { saveFile } from '#app/run/run-files';
 import { addSubject } from '#app/features/single-file/open-subject';
 import { parseRoute } from '#app/ui/routes/route';
-import { playlistToShow } from '#present/playlists/find-playlist';
-import { withTalkEndings } from '#present/playlists/talk-endings';
+import { talkDocument } from '#present/playlists/find-playlist';
 import t from '#texts/slides';
-import { slidesLosingLinks } from '#files/slide-link';
+import { comparisonOf } from '../comparison-name';
+import { warningsOf } from '../exported-cues';
 import { supportOf } from '../export/support';
 import type { Watch } from '../export/video-files';
-import { Deck, type DeckSubject } from './deck';
+import { deckOf } from './deck';
 import { powerPointFileOf } from './powerpoint-file';
 import { showForPrinting } from './printed-pages';
 
@@ -20,45 +20,34 @@ export interface DeckTask {
   readonly format: 'pptx' | 'pdf';
   readonly theme: 'light' | 'dark';
   readonly hasClips: boolean;
-  readonly siteUrl: string | null;
 }
 
 export async function exportDeck(
   context: RunContext,
-  task: DeckTask,
+  task: DeckTask & { readonly siteUrl: string | null },
   onprogress: Watch['onprogress'],
 ): Promise<readonly string[]> {
-  const subject = await open(context, task.subject);
+  const document = await CuedDocument.open(context.simulator, await cuesOf(context, task.subject));
   const lacksEncoder = task.format === 'pptx' && task.hasClips && (await supportOf()).mp4 !== null;
   const hasClips = task.hasClips && !lacksEncoder;
   // The browser ends with the export.
   const options = { ...task, hasClips, onprogress, signal: new AbortController().signal };
-  await Deck.use(context.simulator, subject, options, async (deck) => {
-    if (task.format === 'pdf') await showForPrinting(deck, options);
-    else saveFile('deck.pptx', await powerPointFileOf(deck, options));
-  });
-  const items = 'playlist' in subject ? subject.playlist.items : [];
-  const unlinked = slidesLosingLinks(items, task.siteUrl).map(t().quoted);
+  const deck = await deckOf(document, task.siteUrl);
+  if (task.format === 'pdf') await showForPrinting(deck, options);
+  else saveFile('deck.pptx', await powerPointFileOf(deck, options));
   return [
     ...(lacksEncoder ? [t().clipsLeftOut] : []),
-    ...(unlinked.length > 0 ? [t().linksNeedSiteUrl(series(unlinked))] : []),
+    ...warningsOf(document, task.siteUrl, t().linksNeedSiteUrl),
   ];
 }
 
-async function open(
-  { session, simulator }: RunContext,
-  subject: ExportSubject,
-): Promise<DeckSubject> {
-  const { hash, talkId } = await withTalkEndings(addSubject(simulator, subject));
-  await session.refreshCatalogue();
-  if (talkId !== undefined) {
-    const playlist = await playlistToShow(session, talkId);
-    if (typeof playlist === 'string') throw new Error(playlist);
-    return { playlist };
-  }
+async function cuesOf({ session, simulator }: RunContext, subject: ExportSubject): Promise<CueSubject> {
+  if (subject.kind === 'comparison') return { comparison: comparisonOf(subject.hash) };
+  const { hash, talkId = '' } = await addSubject(simulator, subject);
   const route = parseRoute(hash);
-  const scenarioId = route.kind === 'scenario' ? route.scenarioId : '';
-  const isOpen = await session.open({ type: 'openScenario', scenarioId, at: 0 });
-  if (!isOpen || session.run === null) throw new Error(session.failure?.reason);
-  return { run: session.run };
+  if (route.kind === 'scenario') return { scenarioId: route.scenarioId };
+  await session.refreshCatalogue();
+  const talk = await talkDocument(session, talkId);
+  if (typeof talk === 'string') throw new Error(talk);
+  return talk;
 }

@@ -37,8 +37,9 @@ export async function powerPointFileOf(
   };
   const text = new FrameRenderer({ ...SLIDE, theme });
   const stage = new FrameRenderer({ ...STAGE, theme });
+  const paint = async (shown: VideoFrameState) => stage.paint(await deck.contentOf(shown, STAGE));
 
-  async function clipOf(shots: readonly Shot[], paint: Painter): Promise<PowerPointSlide['clip']> {
+  async function clipOf(shots: readonly Shot[]): Promise<PowerPointSlide['clip']> {
     if (shots.length === 0) return undefined;
     const { source, total: frames } = framesOf(shots, CLIP.fps, async (shown) =>
       (await paint(shown)).transferToImageBitmap(),
@@ -53,13 +54,11 @@ export async function powerPointFileOf(
     const slides: PowerPointSlide[] = [];
     for (const [at, press] of deck.presses.entries()) {
       signal.throwIfAborted();
-      const load = deck.contentLoader(press, STAGE);
-      const paint: Painter = async (shown) => stage.paint(await load(shown));
       slides.push({
-        shapes: await shapesOf(await text.layOut(await deck.contentLoader(press, SLIDE)())),
+        shapes: await shapesOf(await text.layOut(await deck.contentOf(press.shown, SLIDE))),
         notes: press.notes,
-        clip: await clipOf(movements[at] ?? [], paint),
-        poster: press.run && (await (await paint(press.shown)).convertToBlob()),
+        clip: await clipOf(movements[at] ?? []),
+        poster: press.shown.words.kind === 'card' ? undefined : await (await paint(press.shown)).convertToBlob(),
       });
       advance({ frames: 1 });
     }
@@ -69,5 +68,3 @@ export async function powerPointFileOf(
     stage.end();
   }
 }
-
-type Painter = (shown: VideoFrameState) => Promise<OffscreenCanvas>;

@@ -56,6 +56,8 @@ function completeSlide(slide: Element, { headlineName, clip }: SlideAdditions): 
     title.closest('sp')?.remove();
     headline?.parentElement?.lastElementChild?.append(title);
   }
+  // The library repeats a paragraph's properties before each of its runs.
+  for (const each of all(slide, 'a:pPr')) if (each.previousElementSibling !== null) each.remove();
   // A bullet has the size of its text anyway, and the schema does not allow the library's notation for that.
   for (const size of all(slide, 'a:buSzPct')) size.remove();
   // The library writes a background without the list of effects that PowerPoint expects there.

@@ -4,7 +4,7 @@ import type { Box } from '#app/ui/layout/geometry';
 import { writableAsXml } from '#app/ui/xml';
 import t from '#texts/slides';
 import { completePackage, type SlideAdditions } from './powerpoint-package';
-import type { Shape } from './shapes';
+import type { Shape, Text } from './shapes';
 
 export interface PowerPointSlide {
   readonly shapes: readonly Shape[];
@@ -49,6 +49,7 @@ export async function powerPointOf(
       else if (shape.kind === 'box' && isBackground(shape, shapes))
         slide.background = { color: shape.paint?.fill ?? '' };
       else if (shape.kind === 'box') addBox(slide, shape, languageTag);
+      else if (shape.kind === 'table') addTable(slide, shape, languageTag);
       else if (poster !== undefined) {
         ({ description } = shape);
         const stage = { ...box, objectName: t().stageName };
@@ -81,6 +82,55 @@ function isBackground(shape: Shape & { kind: 'box' }, [frame]: readonly Shape[])
   return shape.text === undefined && width === frame?.box.width && height === frame.box.height;
 }
 
+function fontOf({ size, isBold, colour }: Text, lang: string) {
+  return { lang, fontSize: Math.floor(size * POINTS_PER_PX * 2) / 2, bold: isBold, color: colour };
+}
+
+const STYLES: Readonly<Record<string, PptxGenJS.TextPropsOptions>> = {
+  STRONG: { bold: true },
+  EM: { italic: true },
+  CODE: { fontFace: FONTS.code },
+};
+
+/** The library takes a paragraph's properties from its first run, and its end from its last. */
+function runsOf({ paragraphs, list, link }: Text): PptxGenJS.TextProps[] {
+  const indent = (list?.indent ?? 0) * POINTS_PER_PX;
+  return paragraphs.flatMap(({ runs, item }) =>
+    runs.map(({ text, tag }, at) => ({
+      text,
+      options: {
+        ...STYLES[tag],
+        breakLine: at === runs.length - 1,
+        ...(link !== undefined && { hyperlink: { url: link } }),
+        ...(item && at === 0 && {
+            indentLevel: item.depth,
+            bullet: item.number ? { indent, type: 'number', startAt: item.number } : { indent },
+          }),
+      },
+    })),
+  );
+}
+
+function addTable(slide: PptxGenJS.Slide, { box, rows }: Shape & { kind: 'table' }, lang: string): void {
+  const none = { type: 'none' } as const;
+  const cells = rows.map((row) =>
+    row.map(({ text, rule }): PptxGenJS.TableCell => ({
+      text: text.paragraphs.length === 0 ? '' : (runsOf(text) as PptxGenJS.TableCell[]),
+      options: {
+        ...fontOf(text, lang),
+        valign: 'middle',
+        margin: 0,
+        border: [rule === undefined ? none : { color: rule, pt: 1 }, none, none, none],
+      },
+    })),
+  );
+  slide.addTable(cells, {
+    ...inches(box),
+    colW: (rows[0] ?? []).map((cell) => inches(cell.box).w),
+    rowH: rows.map(([cell]) => inches(cell?.box ?? box).h),
+  });
+}
+
 function addBox(slide: PptxGenJS.Slide, shape: Shape & { kind: 'box' }, lang: string): void {
   const { paint, text } = shape;
   const box: PptxGenJS.TextPropsOptions = {
@@ -95,26 +145,15 @@ function addBox(slide: PptxGenJS.Slide, shape: Shape & { kind: 'box' }, lang: st
     slide.addText('', box);
     return;
   }
-  const { list, link } = text;
-  const paragraphs = text.paragraphs.map((paragraph) => ({
-    text: paragraph,
-    options: {
-      breakLine: true,
-      ...(link !== undefined && { hyperlink: { url: link } }),
-      ...(list && { bullet: { indent: list.indent * POINTS_PER_PX } }),
-    },
-  }));
+  const { list } = text;
   const inset = text.inset * POINTS_PER_PX;
-  slide.addText(paragraphs, {
+  slide.addText(runsOf(text), {
     ...box,
+    ...fontOf(text, lang),
     ...(text.isHeadline && { objectName: t().headlineName }),
     ...(text.isCode && { fontFace: FONTS.code }),
     ...(list && { paraSpaceAfter: list.gap * POINTS_PER_PX }),
     isTextBox: paint === undefined && !text.isHeadline,
-    lang,
-    fontSize: Math.floor(text.size * POINTS_PER_PX * 2) / 2,
-    bold: text.isBold,
-    color: text.colour,
     align: text.isCentred ? 'center' : 'left',
     // A text that needs fewer lines than on the page stays next to its neighbour.
     valign: paint || text.isCentred ? 'middle' : text.isHeadline ? 'bottom' : 'top',

@@ -11,7 +11,7 @@ export async function showForPrinting(
 ): Promise<void> {
   const pages: FrameContent[] = [];
   for (const press of deck.presses) {
-    pages.push(await deck.contentLoader(press, SLIDE)());
+    pages.push(await deck.contentOf(press.shown, SLIDE));
     signal.throwIfAborted();
     onprogress(pages.length, deck.presses.length);
   }

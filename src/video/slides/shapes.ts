@@ -7,6 +7,7 @@ import { writableAsXml } from '#app/ui/xml';
 export type Shape = { readonly box: Box } & (
   | { readonly kind: 'stage'; readonly description: string }
   | { readonly kind: 'picture'; readonly file: Blob; readonly description: string }
+  | { readonly kind: 'table'; readonly rows: readonly (readonly Cell[])[] }
   | { readonly kind: 'box'; readonly paint?: Paint | undefined; readonly text?: Text | undefined }
 );
 
@@ -16,8 +17,22 @@ interface Paint {
   readonly radius: number;
 }
 
-interface Text {
-  readonly paragraphs: readonly string[];
+interface Cell {
+  readonly box: Box;
+  readonly text: Text;
+  /** The colour of the line above it, if there is one. */
+  readonly rule: string | undefined;
+}
+
+interface Paragraph {
+  /** `tag` is `STRONG`, `EM` or `CODE` for a part with that style. */
+  readonly runs: readonly { readonly text: string; readonly tag: string }[];
+  /** Present for an item of a list. One without a number has a bullet. */
+  readonly item?: { readonly depth: number; readonly number: number | undefined };
+}
+
+export interface Text {
+  readonly paragraphs: readonly Paragraph[];
   readonly size: number;
   readonly colour: string;
   readonly isBold: boolean;
@@ -36,6 +51,8 @@ interface Text {
 const KEPT_PICTURES = /^data:(image\/(?:jpeg|gif));base64,(.*)$/s;
 /** Pixels of such a PNG for each px of the slide. */
 const PNG_SCALE = 2;
+/** How far `Blocks` indents each level of a list. */
+const NESTING_EMS = 1.2;
 
 /** The shapes of a frame, from back to front. */
 export async function shapesOf(frame: Element): Promise<readonly Shape[]> {
@@ -59,6 +76,10 @@ async function shapesIn(element: Element): Promise<Shape[]> {
     const file = await pictureOf(element, box);
     return [{ kind: 'picture', box, file, description: writableAsXml(description.trim()) }];
   }
+  if (element instanceof HTMLTableElement) {
+    const rows = [...element.rows].map((row) => [...row.cells].map(cellOf));
+    return [{ kind: 'table', box, rows }];
+  }
   const style = getComputedStyle(element);
   const isText = (node: Node) =>
     node instanceof Element
@@ -79,6 +100,13 @@ async function shapesIn(element: Element): Promise<Shape[]> {
     ...ruleAfter(element, box),
     ...(await Promise.all(children.map(shapesIn))).flat(),
   ];
+}
+
+function cellOf(cell: Element): Cell {
+  const box = boxOf(cell.getBoundingClientRect());
+  const [rule] = ruleOf(getComputedStyle(cell), box);
+  const text = textOf(cell, [...cell.childNodes], undefined);
+  return { box, text, rule: rule?.kind === 'box' ? rule.paint?.fill : undefined };
 }
 
 function boxOf({ x, y, width, height }: Box): Box {
@@ -124,16 +152,11 @@ function textOf(element: Element, nodes: readonly Node[], paint: Paint | undefin
   const size = parseFloat(style.fontSize);
   const isList = nodes.some((node) => node instanceof HTMLLIElement);
   const isCode = style.whiteSpace.startsWith('pre') && style.whiteSpace !== 'pre-line';
-  const text = nodes
-    .map((node) => {
-      const written = writableAsXml(node.textContent ?? '');
-      const ending = node instanceof HTMLLIElement || breaksLine(node) ? '\n' : '';
-      return (isCode ? written : written.replace(/[ \t\n]+/g, ' ')) + ending;
-    })
-    .join('');
-  const lines = text.split('\n');
+  const code = isCode ? writableAsXml(element.textContent).split('\n') : undefined;
   return {
-    paragraphs: isCode ? lines : lines.map((line) => line.trim()).filter(Boolean),
+    paragraphs:
+      code?.map((text) => ({ runs: [{ text, tag: '' }] })) ??
+      (isList ? [...element.children].flatMap(itemOf) : paragraphsOf(nodes)),
     size,
     colour: hexOf(style.color) ?? '000000',
     isBold: Number(style.fontWeight) >= 600,
@@ -147,6 +170,25 @@ function textOf(element: Element, nodes: readonly Node[], paint: Paint | undefin
       ? { indent: parseFloat(style.paddingLeft), gap: parseFloat(style.rowGap) || 0 }
       : undefined,
   };
+}
+
+function itemOf(item: Element): readonly Paragraph[] {
+  const { marginLeft, fontSize, listStyleType } = getComputedStyle(item);
+  const depth = Math.round(parseFloat(marginLeft) / parseFloat(fontSize) / NESTING_EMS);
+  const [number] = /\d+/.exec(listStyleType)?.map(Number) ?? [];
+  return paragraphsOf([...item.childNodes]).map((each) => ({ ...each, item: { depth, number } }));
+}
+
+function paragraphsOf(nodes: readonly Node[]): readonly Paragraph[] {
+  const lines: Paragraph['runs'][number][][] = [[]];
+  for (const node of nodes) {
+    const text = writableAsXml(node.textContent ?? '').replace(/[ \t\n]+/g, ' ');
+    const runs = lines.at(-1) ?? [];
+    if (breaksLine(node)) lines.push([]);
+    else if (node.nodeType !== Node.COMMENT_NODE && (runs.length > 0 ? text : text.trim()) !== '')
+      runs.push({ text: runs.length > 0 ? text : text.trimStart(), tag: node.nodeName });
+  }
+  return lines.filter((runs) => runs.length > 0).map((runs) => ({ runs }));
 }
 
 /** Whether it is a place inside a name at which the browser has wrapped the line. PowerPoint would cut the name anywhere. */

@@ -2,24 +2,17 @@
   import t from '#texts/export';
   import { tick } from 'svelte';
   import { supportOf } from '#video/export/support';
-  import { Deck, type DeckSubject } from '#video/slides/deck';
+  import { EXPORT_FORMATS, type ExportOption } from '#files/export-formats';
+  import { deckOf } from '#video/slides/deck';
   import { powerPointFileOf } from '#video/slides/powerpoint-file';
   import { showForPrinting } from '#video/slides/printed-pages';
-  import { getRunContext } from '../../run/context';
   import { publicLink } from '../../ui/page-link';
-  import type { Exporter } from './exporter.svelte';
+  import type { PanelProps } from './exportable';
+  import Warnings from './Warnings.svelte';
 
   /** A slide for each press, as a PowerPoint file or for the browser's print dialog. */
-  interface Props {
-    readonly format: 'pptx' | 'pdf';
-    readonly subject: DeckSubject;
-    /** Without an extension. */
-    readonly fileName: string;
-    readonly exporter: Exporter;
-  }
-  const { format, subject, fileName, exporter }: Props = $props();
-  const { simulator } = getRunContext();
-  const siteUrl = publicLink();
+  const { format, subject, document, exporter }: PanelProps = $props();
+  const options: readonly ExportOption[] = $derived(EXPORT_FORMATS[format].options);
   let isDark = $state(false);
   let wantsClips = $state(true);
   /** Why this browser cannot make clips, or null. */
@@ -29,24 +22,24 @@
   async function start(): Promise<void> {
     const theme = isDark ? 'dark' : 'light';
     let isReadyToPrint = false as boolean;
-    await exporter.start((watch) =>
-      Deck.use(simulator, subject, { siteUrl, ...watch }, async (deck) => {
-        if (format === 'pdf') {
-          await showForPrinting(deck, { ...watch, theme });
-          isReadyToPrint = true;
-          return null;
-        }
-        const hasClips = wantsClips && (await checked) === null;
-        const file = await powerPointFileOf(deck, { ...watch, theme, hasClips });
-        return { files: [{ kind: 'pptx', name: `${fileName}.pptx`, file }] };
-      }),
-    );
+    await exporter.start(async (watch) => {
+      const deck = await deckOf(document, publicLink());
+      if (format === 'pdf') {
+        await showForPrinting(deck, { ...watch, theme });
+        isReadyToPrint = true;
+        return null;
+      }
+      const hasClips = wantsClips && (await checked) === null;
+      const file = await powerPointFileOf(deck, { ...watch, theme, hasClips });
+      return { files: [{ kind: 'pptx', name: `${subject.fileName}.pptx`, file }] };
+    });
     await tick();
     if (isReadyToPrint) print();
   }
 </script>
 
-{#if format === 'pptx'}
+<Warnings {document} />
+{#if options.includes('clips')}
   <label class={['option', { muted: clipProblem !== null }]}>
     <input
       type="checkbox"

@@ -1,16 +1,26 @@
 <script lang="ts">
   import t from '#texts/export';
-  import { chosen } from '#i18n/texts';
-  import { onDestroy, untrack } from 'svelte';
+  import { CuedDocument } from '#cues/document.svelte.ts';
+  import { exportFormats, type ExportFormat, type Maker } from '#files/export-formats';
+  import { onDestroy, untrack, type Component } from 'svelte';
+  import { getRunContext } from '../../run/context';
   import Dialog from '../../ui/Dialog.svelte';
-  import type { ExportFormat } from '../../ui/dialogs.svelte';
   import PicturePanel from '../pictures/PicturePanel.svelte';
-  import { htmlFileOf } from '../single-file/html-file';
   import DeckPanel from './DeckPanel.svelte';
-  import { formatsOf, warningsOf, type Exportable } from './exportable';
-  import { Exporter } from './exporter.svelte';
+  import type { Exportable, PanelProps } from './exportable';
+  import { Exporter, reasonOf } from './exporter.svelte';
   import ExportStatus from './ExportStatus.svelte';
+  import HandoutPanel from './HandoutPanel.svelte';
+  import HtmlPanel from './HtmlPanel.svelte';
   import VideoPanel from './VideoPanel.svelte';
+
+  const PANELS: Record<Maker, Component<PanelProps>> = {
+    page: HtmlPanel,
+    deck: DeckPanel,
+    video: VideoPanel,
+    picture: PicturePanel,
+    handout: HandoutPanel,
+  };
 
   interface Props {
     readonly subject: Exportable;
@@ -20,9 +30,11 @@
   }
   const { subject: given, first, onclose }: Props = $props();
   const subject = untrack(() => given);
-  const { fileName, saved, deck, video, handout } = subject;
-  const formats = formatsOf(subject);
-  let format = $state(formats.find((each) => each === first) ?? formats[0]);
+  // A picture shows the frame on screen, which only the page's run has.
+  const formats = exportFormats.filter(({ madeAs }) => madeAs !== 'picture' || subject.onScreen);
+  let format = $state.raw(formats.find(({ name }) => name === first) ?? formats[0]);
+  const opening = CuedDocument.open(getRunContext().simulator, subject.cues);
+  onDestroy(() => void opening.then((document) => document.close()).catch(() => undefined));
 
   const exporter = new Exporter();
   onDestroy(exporter.reset);
@@ -30,14 +42,6 @@
   const isChoosing = $derived(phase.kind === 'choosing' || phase.kind === 'failed');
   let status = $state<ExportStatus>();
   let hasStarted = false;
-  let withNotes = $state(false);
-
-  function exportHtml(load: NonNullable<typeof saved>): Promise<void> {
-    return exporter.start(async ({ signal }) => {
-      const file = await htmlFileOf(await load(), chosen().language, signal, { withNotes });
-      return { files: [{ kind: 'html', name: `${fileName}.html`, file }] };
-    });
-  }
 
   /** The panel stays mounted during an export, so that it keeps its choices. Its button gets the focus back. */
   function focusOnReturn(panel: HTMLElement): void {
@@ -49,49 +53,34 @@
 <Dialog title={t().dialogTitle} onclose={() => status?.leave()}>
   <ExportStatus bind:this={status} {exporter} {onclose} />
   <div class="flow" hidden={!isChoosing} {@attach focusOnReturn}>
-    {#if formats.length > 1}
-      <fieldset>
-        <legend class="visually-hidden">{t().formatsName}</legend>
-        <div class="cards formats">
-          {#each formats as each (each)}
-            <label class="card option">
-              <input
-                type="radio"
-                name="export-format"
-                value={each}
-                bind:group={format}
-                onchange={exporter.reset}
-              />
-              {t()[each]}
-            </label>
-          {/each}
-        </div>
-      </fieldset>
-    {/if}
-    {#if format !== undefined}<p>{t()[`${format}Summary`]}</p>{/if}
-    {#if format === 'html' || format === 'pptx' || format === 'pdf'}
-      {#each warningsOf(subject, format) as warning (warning)}
-        <p class="card callout">
-          {warning}
-        </p>
-      {/each}
-    {/if}
-    {#if format === 'html' && saved}
-      {#if subject.hasOwnNotes}
-        <label class="option">
-          <input type="checkbox" bind:checked={withNotes} />
-          {t().withNotes}
-        </label>
-      {/if}
-      <button type="button" class="primary" onclick={() => exportHtml(saved)}>{t().export}</button>
-    {:else if (format === 'pptx' || format === 'pdf') && deck}
-      <DeckPanel {format} subject={deck} {fileName} {exporter} />
-    {:else if format === 'video' && video}
-      <VideoPanel subject={video} {exporter} />
-    {:else if format === 'picture' && deck && 'run' in deck}
-      <PicturePanel run={deck.run} />
-    {:else if format === 'handout'}
-      <p><a class="button primary" href={handout} onclick={onclose}>{t().openHandout}</a></p>
+    <fieldset>
+      <legend class="visually-hidden">{t().formatsName}</legend>
+      <div class="cards formats">
+        {#each formats as each (each.name)}
+          <label class="card option">
+            <input
+              type="radio"
+              name="export-format"
+              value={each.name}
+              checked={each === format}
+              onchange={() => {
+                format = each;
+                exporter.reset();
+              }}
+            />
+            {t()[each.name]}
+          </label>
+        {/each}
+      </div>
+    </fieldset>
+    {#if format !== undefined}
+      {const Panel = $derived(PANELS[format.madeAs])}
+      <p>{t()[`${format.name}Summary`]}</p>
+      {#await opening then document}
+        <Panel format={format.name} {subject} {document} {exporter} {onclose} />
+      {:catch error}
+        <p class="callout error" role="alert">{t().exportFailed(reasonOf(error))}</p>
+      {/await}
     {/if}
   </div>
 </Dialog>

@@ -3,21 +3,41 @@
   import { onDestroy, untrack } from 'svelte';
   import { supportOf } from '#video/export/support';
   import { videoFilesOf, type VideoTask } from '#video/export/video-files';
+  import { clipName } from '#video/layout/range';
   import VideoForm from '#video/export/VideoForm.svelte';
-  import type { VideoSubject } from '#video/subject';
-  import type { Exporter } from './exporter.svelte';
+  import { videoOf } from '#video/script-of-document';
+  import { sweepOf } from '#video/try-sweep';
+  import { TRY_LABEL } from '#input/try-position';
+  import { isOwn, tryItOf } from '#worker/protocol/run-kind';
+  import { getRunContext } from '../../run/context';
+  import { publicLink } from '../../ui/page-link';
+  import type { PanelProps } from './exportable';
+  import { reasonOf } from './exporter.svelte';
+  import Warnings from './Warnings.svelte';
 
-  const { subject: given, exporter }: { subject: VideoSubject; exporter: Exporter } = $props();
-  const subject = untrack(() => given);
+  const { subject, document, exporter }: PanelProps = $props();
+  const page = getRunContext().session;
+  const { run, step } = untrack(() => subject.onScreen) ?? {};
+  const tryIt = tryItOf(run);
   const closed = new AbortController();
   onDestroy(() => {
     closed.abort();
   });
   // Every size that the form offers has this shape.
   const size = { width: 1_280, height: 720 };
-  const loading = Promise.all([subject.script(size, closed.signal), supportOf()]);
+  const { signal } = closed;
+  // The page's session shows the partition that is open.
+  const session = untrack(() => (run === undefined ? document.session : page));
+  const loading = Promise.all([
+    run?.kind === 'tryIt'
+      ? sweepOf(page, run, signal)
+      : untrack(() => videoOf(document, { session, size, signal, siteUrl: publicLink() })),
+    supportOf(),
+  ]);
+  const sweep = tryIt && `.${TRY_LABEL}${tryIt.option === null ? '' : `-${tryIt.option}`}`;
 
-  function onexport(task: VideoTask, name: string): void {
+  function onexport(task: VideoTask): void {
+    const name = clipName(subject.fileName + (sweep ?? ''), task.clip);
     void exporter.start(async (watch) => {
       const { files, fallbacks } = await videoFilesOf(task, watch);
       return {
@@ -28,12 +48,13 @@
   }
 </script>
 
+<Warnings {document} />
 {#await loading}
   <p role="status">{t().checkingSupport}</p>
-{:then [script, support]}
-  <VideoForm {subject} {script} {support} {onexport} />
+{:then [video, support]}
+  <VideoForm {video} step={step?.label} frame={isOwn(run) ? page.index : undefined} {support} {onexport} />
 {:catch error}
   <p class="callout error" role="alert">
-    {t().runUnreadable(error instanceof Error ? error.message : String(error))}
+    {t().runUnreadable(reasonOf(error))}
   </p>
 {/await}

@@ -1,68 +1,46 @@
-import { readyMadeTalk } from '#content/talks/talks';
+import type { CuedDocument, CueSubject } from '#cues/document.svelte.ts';
+import type { ExportFormat } from '#files/export-formats';
+import type { ExportSubject } from '#files/single-file';
 import { stemOf } from '#i18n/file-name';
+import { playlistToShow, talkDocument } from '#present/playlists/find-playlist';
+import { comparisonFileName } from '#video/comparison-name';
 import type { ComparisonInfo, ComparisonSource, RunInfo, StepInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
-import { playlistToShow } from '#present/playlists/find-playlist';
-import type { DeckSubject } from '#video/slides/deck';
-import { comparisonSubject, runSubject, type VideoSubject } from '#video/subject';
-import type { ExportSubject } from '#files/single-file';
-import { slidesLosingLinks } from '#files/slide-link';
-import { series } from '#i18n/words';
-import { hasNotes, type PlaylistSlide } from '#lessons/playlist';
-import { toolSlides } from '#present/playlists/talk-endings';
-import t from '#texts/slides';
 import { fileStemOf } from '../../run/file-stem';
 import type { Session } from '../../run/session.svelte';
-import type { ExportFormat } from '../../ui/dialogs.svelte';
-import { publicLink } from '../../ui/page-link';
-import { subjectOfPlaylist, subjectOfRun } from '../single-file/subjects';
+import type { ContentRoute } from '../../ui/routes/content-route';
+import { subjectOfComparison, subjectOfPlaylist, subjectOfRun } from '../single-file/subjects';
+import type { Exporter } from './exporter.svelte';
 
-/** A run, a talk or a comparison, as each format that suits it takes it. */
+/** A run, a talk or a comparison that is to be exported. */
 export interface Exportable {
   /** Without an extension. */
   readonly fileName: string;
+  readonly cues: CueSubject;
   /** What the HTML file holds. Rejects with RejectedRequest. */
-  readonly saved?: () => Promise<ExportSubject>;
-  /** Whether it is a talk with notes of the user's. Those of a ready-made talk are a part of the application. */
-  readonly hasOwnNotes?: boolean;
-  readonly deck?: DeckSubject;
-  readonly video?: VideoSubject;
-  /** The slides that side tools add to a ready-made talk. */
-  readonly toolSlides?: readonly PlaylistSlide[];
+  readonly saved: () => Promise<ExportSubject>;
   /** The route of its handout. */
-  readonly handout?: string | undefined;
+  readonly handout: string;
+  /** Set if it is the page's run. `step` is the one at the playhead. */
+  readonly onScreen?: { readonly run: RunInfo; readonly step: StepInfo | null };
 }
 
-export function formatsOf({ saved, deck, video, handout }: Exportable): readonly ExportFormat[] {
-  return [
-    ...(saved ? (['html'] as const) : []),
-    ...(deck ? (['pptx', 'pdf'] as const) : []),
-    ...(video ? (['video'] as const) : []),
-    ...(deck && 'run' in deck ? (['picture'] as const) : []),
-    ...(handout === undefined ? [] : (['handout'] as const)),
-  ];
+/** What the dialog gives the panel of each format. */
+export interface PanelProps {
+  readonly format: ExportFormat;
+  readonly subject: Exportable;
+  readonly document: CuedDocument;
+  readonly exporter: Exporter;
+  readonly onclose: () => void;
 }
 
-/** What a talk loses in this format. */
-export function warningsOf({ deck, toolSlides = [] }: Exportable, format: ExportFormat): string[] {
-  const items = deck !== undefined && 'playlist' in deck ? deck.playlist.items : [];
-  const leftOut = format === 'html' ? toolSlides.map(({ heading }) => heading) : [];
-  const unlinked = slidesLosingLinks(items, publicLink()).filter((each) => !leftOut.includes(each));
-  const named = (headings: string[]) => series(headings.map(t().quoted));
-  return [
-    ...(leftOut.length > 0 ? [t().toolSlidesLeftOut(named(leftOut))] : []),
-    ...(unlinked.length > 0 ? [t().linksLeftOut(named(unlinked))] : []),
-  ];
-}
-
-/** `step` is the one at the playhead. */
 export function runToExport(session: Session, run: RunInfo, step: StepInfo | null): Exportable {
   return {
     fileName: isOwn(run) ? stemOf(run.title, 'run') : fileStemOf(run),
+    cues: { runId: run.runId },
     saved: () => subjectOfRun(session, run),
-    deck: { run },
-    video: runSubject(session, run, step),
-    handout: run.steps.length > 0 ? '#/handout' : undefined,
+    handout: '#/handout',
+    onScreen: { run, step },
   };
 }
 
@@ -70,21 +48,25 @@ export function runToExport(session: Session, run: RunInfo, step: StepInfo | nul
 export async function talkToExport(session: Session, id: string): Promise<Exportable | string> {
   const playlist = await playlistToShow(session, id);
   if (typeof playlist === 'string') return playlist;
+  const cues = await talkDocument(session, id);
+  if (typeof cues === 'string') return cues;
   return {
     fileName: stemOf(playlist.title, 'talk'),
+    cues,
     saved: () => subjectOfPlaylist(session, playlist, id),
-    hasOwnNotes: readyMadeTalk(id) === undefined && hasNotes(playlist),
-    deck: { playlist },
-    toolSlides: toolSlides(id),
     handout: `#/handout/${id}`,
   };
 }
 
 export function comparisonToExport(
   session: Session,
-  source: ComparisonSource,
-  info: ComparisonInfo,
+  { route, source }: { route: ContentRoute; source: ComparisonSource },
+  { title }: ComparisonInfo,
 ): Exportable {
-  const video = comparisonSubject(session, source, info);
-  return { fileName: video.fileName, video };
+  return {
+    fileName: comparisonFileName(source),
+    cues: { comparison: source },
+    saved: () => subjectOfComparison(session, route, title),
+    handout: `#/handout/${route.page}~${route.id ?? ''}`,
+  };
 }

@@ -28,6 +28,10 @@ export type ExportPhase =
 /** Before this share is done, the preparations would inflate an estimate. */
 const ESTIMATE_FROM = 0.02;
 
+export function reasonOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
 /** Runs one export at a time. */
 export class Exporter {
   phase = $state.raw<ExportPhase>({ kind: 'choosing' });
@@ -51,8 +55,7 @@ export class Exporter {
       const urls = made?.files.map(({ file }) => URL.createObjectURL(file)) ?? [];
       this.phase = made === null ? { kind: 'choosing' } : { kind: 'made', urls, ...made };
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
-      if (!signal.aborted) this.phase = { kind: 'failed', reason };
+      if (!signal.aborted) this.phase = { kind: 'failed', reason: reasonOf(error) };
       stop.abort();
     }
   }

@@ -1,76 +1,92 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount } from 'svelte';
+  import { isVote } from '#cues/cue';
+  import { CuedDocument, type CueSubject } from '#cues/document.svelte.ts';
   import { foreign } from '#i18n/format';
-  import type { RunInfo } from '#worker/protocol/index';
+  import t from '#texts/pictures';
   import { isOwn } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
-  import lessonEnding from '#texts/lesson-ending';
-  import Figure from './HandoutFigure.svelte';
-  import HandoutHeader from './HandoutHeader.svelte';
   import LinkWarning from '../../ui/LinkWarning.svelte';
+  import { isAnswer, nextPart, printedCues, type HandoutPart } from './handout-parts';
+  import HandoutFigure from './HandoutFigure.svelte';
+  import HandoutHeader from './HandoutHeader.svelte';
   import HandoutLinks from './HandoutLinks.svelte';
-  import t from '#texts/pictures';
-  import { Moments } from '../../run/moments';
-  import { loadFigure, type LoadedFigure } from './slide-moments';
+  import HandoutSlide from './HandoutSlide.svelte';
 
-  /** The steps of a run as figures with their captions, for printing. */
-  const { run }: { run: RunInfo } = $props();
-  const { session } = getRunContext();
-  /** Figures that are drawn at once. A longer run continues on request. */
+  /** A document for printing: its slides as sections, and its other cues as figures. Speaker notes stay out. */
+  const { subject }: { subject: CueSubject } = $props();
+  const { simulator } = getRunContext();
+  /** Figures that are drawn at once. A longer document continues on request. */
   const BATCH = 60;
 
-  let figures = $state.raw<readonly LoadedFigure[]>([]);
+  let document = $state.raw<CuedDocument>();
+  let parts = $state.raw<readonly HandoutPart[]>([]);
   let showsAnswers = $state(true);
-  let isLoading = $state(false);
-  const remaining = $derived(run.steps.length - figures.length);
-  const takeaway = $derived(isOwn(run) ? undefined : run.conclusion?.takeaway);
+  let isLoading = $state(true);
+  let failure = $state<string[]>([]);
+  let opening: Promise<CuedDocument>;
+  let isLeft = false;
+  const cues = $derived(printedCues(document?.cues ?? []));
+  const runs = $derived(cues.flatMap((cue) => ('run' in cue && !isOwn(cue.run) ? cue.run : [])));
 
   async function loadMore(): Promise<void> {
-    const moments = new Moments(session, run.runId);
-    const { generation } = session;
     isLoading = true;
-    await session.attempt(async () => {
-      for (const step of run.steps.slice(figures.length, figures.length + BATCH)) {
-        if (session.generation !== generation) return;
-        const loaded = await loadFigure({ session, moments }, run, step);
-        figures = [...figures, loaded];
+    try {
+      document = await opening;
+      const last = (parts.at(-1)?.number ?? 0) + BATCH;
+      while ((parts.at(-1)?.number ?? 0) < last) {
+        const part = isLeft ? null : await nextPart(document, parts);
+        if (part === null) break;
+        parts = [...parts, part];
       }
-    });
+    } catch (error) {
+      failure = [error instanceof Error ? error.message : String(error)];
+    }
     isLoading = false;
   }
-  void untrack(loadMore);
+
+  onMount(() => {
+    opening = CuedDocument.open(simulator, subject);
+    void loadMore();
+    return () => {
+      isLeft = true;
+      opening.then((opened) => opened.close()).catch(() => undefined);
+    };
+  });
 </script>
 
 <article aria-busy={isLoading}>
-  <HandoutHeader
-    title={run.title}
-    lang={foreign(run.language)}
-    hasQuestions={run.questions.length > 0}
-    {isLoading}
-    bind:showsAnswers
-  />
-  {#if !isOwn(run)}<LinkWarning />{/if}
-  {#each figures as figure, index (index)}
-    <Figure {figure} number={index + 1} language={run.language} {showsAnswers} />
-  {/each}
-  {#if !isLoading && remaining > 0}
-    <button type="button" onclick={() => void loadMore()}>{t().moreSteps(remaining)}</button>
-  {:else if remaining === 0 && showsAnswers && takeaway !== undefined}
-    <p class="takeaway">{lessonEnding().takeaway(takeaway)}</p>
+  {#if document !== undefined}
+    <HandoutHeader
+      title={document.title}
+      lang={document.run ? foreign(document.run.language) : undefined}
+      hasQuestions={cues.some(isVote)}
+      {isLoading}
+      bind:showsAnswers
+    />
   {/if}
-  <HandoutLinks runs={isOwn(run) ? [] : [run]} />
+  {#if runs.length > 0 || cues.some(({ kind }) => kind === 'slide')}<LinkWarning />{/if}
+  {#each [...(document?.problems ?? []), ...failure] as problem (problem)}
+    <p class="card callout" role="alert">{problem}</p>
+  {/each}
+  {#each parts.filter(({ cue }) => showsAnswers || !isAnswer(cue)) as { cue, scene, number } (cue.key)}
+    {#if cue.kind === 'slide'}
+      <HandoutSlide slide={cue.slide} title={document?.title ?? ''} />
+    {:else}
+      <HandoutFigure {cue} {scene} {number} />
+    {/if}
+  {/each}
+  {#if !isLoading && parts.length < cues.length}
+    <button type="button" onclick={loadMore}>{t().moreSteps(cues.length - parts.length)}</button>
+  {/if}
+  <HandoutLinks {runs} />
 </article>
 
 <style>
-  .takeaway {
-    font-weight: 600;
-  }
   @media print {
-    button {
+    button,
+    p {
       display: none;
-    }
-    .takeaway {
-      font-size: var(--text-xs);
     }
   }
 </style>

@@ -1,42 +1,39 @@
 <script lang="ts">
+  import type { Cue, SlideCue } from '#cues/cue';
+  import CuePicture from '#cues/CuePicture.svelte';
+  import type { Scene } from '#cues/scene';
   import { foreign } from '#i18n/format';
-  import type { Language } from '#i18n/languages';
   import { paragraph } from '#i18n/words';
-  import { answerLine } from '#cues/stops';
+  import { PROJECTOR_STAGE } from '#present/layout/audience-view';
+  import { captionOf } from '#video/exported-cues';
+  import { beforeAnswers } from '../../run/unanswered';
+  import Blocks from '../../ui/Blocks.svelte';
   import HandoutChoices from './HandoutChoices.svelte';
   import Slide from './Slide.svelte';
-  import type { LoadedFigure } from './slide-moments';
 
-  /** One step of a handout. */
+  /** A cue of a handout that has a picture. */
   interface Props {
-    readonly figure: LoadedFigure;
+    readonly cue: Exclude<Cue, SlideCue>;
+    readonly scene: Scene;
     readonly number: number;
-    readonly language: Language;
-    readonly showsAnswers: boolean;
   }
-  const { figure, number, language, showsAnswers }: Props = $props();
-  const { step, question, asked, charted, moment, scenarioId } = $derived(figure);
+  const { cue, scene, number }: Props = $props();
+  const { run, moment, charted = null } = $derived(scene);
+  const lang = $derived(run && foreign(run.language));
+  const words = $derived(captionOf(cue, (moment?.frame.summary ?? moment?.frame)?.sentence ?? ''));
+  const { width, height } = PROJECTOR_STAGE;
 </script>
 
-{#if question !== undefined && asked !== null}
-  <HandoutChoices choices={question.choices.map(({ label }) => label)} lang={foreign(language)}>
+{#snippet picture()}
+  {#if moment === undefined || run === undefined}
+    <svg viewBox="0 0 {width} {height}" role="img" aria-label={cue.name} data-theme="light">
+      <foreignObject {width} {height}><div inert><CuePicture {cue} {scene} {width} {height} /></div></foreignObject>
+    </svg>
+  {:else}
     <Slide
-      moment={asked}
-      charted={null}
-      {scenarioId}
-      caption={null}
-      theme="light"
-      description={asked.frame.sentence}
-    />
-    <h3 lang={foreign(language)}>{number}. {question.ask}</h3>
-  </HandoutChoices>
-{/if}
-{#if question === undefined || showsAnswers}
-  <figure>
-    <Slide
-      {moment}
+      moment={beforeAnswers(moment, run.questions, cue.kind === 'question' ? cue.question : null)}
       {charted}
-      {scenarioId}
+      scenarioId={run.scenarioId}
       caption={null}
       theme="light"
       description={
@@ -45,12 +42,22 @@
           : paragraph([charted.tryIt.question, charted.tryIt.result.headline])
       }
     />
-    <figcaption lang={foreign(language)}>
-      <h3>{number}. {step.name}</h3>
-      {#if question !== undefined}
-        <p class="muted"><bdi>{question.ask}</bdi> <b>{answerLine(question)}</b></p>
-      {/if}
-      <p>{step.text ?? (moment.frame.summary ?? moment.frame).sentence}</p>
+  {/if}
+{/snippet}
+
+{#if words.kind === 'question'}
+  <HandoutChoices choices={words.question.choices.map(({ label }) => label)} {lang}>
+    {@render picture()}
+    <h3 {lang}>{number}. {words.question.ask}</h3>
+  </HandoutChoices>
+{:else if words.kind === 'text'}
+  <figure>
+    {@render picture()}
+    <figcaption {lang}>
+      <h3>{number}. {cue.name === words.text ? '' : cue.name}</h3>
+      {#if words.lead !== '' && words.lead !== cue.name}<p class="muted"><b>{words.lead}</b></p>{/if}
+      <p>{words.text}</p>
+      {#if cue.kind === 'step' && cue.blocks.length > 0}<Blocks blocks={cue.blocks} />{/if}
     </figcaption>
   </figure>
 {/if}
@@ -59,6 +66,11 @@
   figure {
     margin: var(--space-4) 0 var(--space-5);
     break-inside: avoid;
+  }
+  svg {
+    display: block;
+    border: 1px solid var(--socket);
+    border-radius: var(--radius-m);
   }
   h3 {
     margin-top: var(--space-2);

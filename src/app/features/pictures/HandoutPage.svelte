@@ -1,28 +1,36 @@
 <script lang="ts">
+  import type { CueSubject } from '#cues/document.svelte.ts';
+  import { talkDocument } from '#present/playlists/find-playlist';
   import { getRunContext } from '../../run/context';
-  import { playlistToShow } from '#present/playlists/find-playlist';
+  import { sourceOf } from '../../ui/routes/comparison-route';
   import Handout from './Handout.svelte';
-  import PlaylistHandout from './PlaylistHandout.svelte';
 
-  /** `id` names a playlist as its own URL does. Without one, this is the handout of the open run. */
+  /** `id` names a talk as its own URL does, or a comparison as in `kips~lost-record`. Without one, this is the handout of the open run. */
   const { id }: { id: string | null } = $props();
   const { session } = getRunContext();
   const hasCatalogue = $derived(session.catalogue !== null);
   const language = $derived(session.run?.language);
+
+  async function subjectOf(name: string): Promise<CueSubject | string> {
+    const [first, ...rest] = name.split('~');
+    const page = (['kips', 'versus', 'compare'] as const).find((each) => each === first);
+    const comparison = page && sourceOf({ page, id: rest.join('~') });
+    return comparison ? { comparison } : await talkDocument(session, name);
+  }
 </script>
 
-<!-- A handout loads its figures once, so another run, playlist or language needs a new one. -->
+<!-- A handout loads its figures once, so another run, talk or language needs a new one. -->
 {#if id === null}
   {#key session.run}
-    {#if session.run !== null}<Handout run={session.run} />{/if}
+    {#if session.run !== null}<Handout subject={{ runId: session.run.runId }} />{/if}
   {/key}
 {:else if hasCatalogue}
   {#key `${id} ${language}`}
-    {#await playlistToShow(session, id) then found}
-      {#if typeof found === 'string'}
-        <p role="alert">{found}</p>
+    {#await subjectOf(id) then subject}
+      {#if typeof subject === 'string'}
+        <p role="alert">{subject}</p>
       {:else}
-        <PlaylistHandout playlist={found} />
+        <Handout {subject} />
       {/if}
     {/await}
   {/key}

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { tryLabelAt } from '#input/try-position';
-  import type { RunInfo } from '#worker/protocol/index';
   import { tryItOf } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import { fileStemOf } from '../../run/file-stem';
   import { saveFile } from '../../run/run-files';
   import { readSaved, writeSaved } from '../../ui/local-storage';
+  import type { PanelProps } from '../export/exportable';
   import { chartedTry } from '../try-it/figure-data';
   import { copyFile } from './copy-file';
   import t from '#texts/pictures';
@@ -15,7 +15,9 @@
   import { Moments } from '../../run/moments';
 
   /** The frame at the playhead as a picture, to download or copy. */
-  const { run }: { run: RunInfo } = $props();
+  const { subject }: PanelProps = $props();
+  const run = untrack(() => subject.onScreen?.run);
+  if (run === undefined) throw new Error('No run is on screen.');
   const context = getRunContext();
   const { session, narrative } = context;
   const FORMATS = { PNG: pngFile, SVG: svgFile };
@@ -46,7 +48,7 @@
     return FORMATS[format](drawing, hasCaption ? caption : run.title);
   }
 
-  async function download(format: Format): Promise<void> {
+  const download = async (format: Format): Promise<void> => {
     const position = run.kind !== 'tryIt' ? index : tryLabelAt(run.tryIt, index);
     const name = `${fileStemOf(run)}-${position}.${format.toLowerCase()}`;
     try {
@@ -55,7 +57,7 @@
     } catch (error) {
       status = t().failed(error instanceof Error ? error.message : String(error));
     }
-  }
+  };
 
   async function copy(format: Format): Promise<void> {
     // Few programs paste an SVG image, but drawing programs paste its source.

@@ -1,0 +1,13 @@
+<script lang="ts">
+  import t from '#texts/slides';
+  import type { CuedDocument } from '#cues/document.svelte.ts';
+  import { warningsOf } from '#video/exported-cues';
+  import { publicLink } from '../../ui/page-link';
+
+  /** What a file leaves out of a document. */
+  const { document }: { document: CuedDocument } = $props();
+</script>
+
+{#each warningsOf(document, publicLink(), t().linksLeftOut) as warning (warning)}
+  <p class="card callout">{warning}</p>
+{/each}

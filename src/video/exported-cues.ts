@@ -1,0 +1,90 @@
+/** A document's cues as a file has them, and the words that a video or a deck shows with each. */
+import { verdictText } from '#app/features/compare/layout/caption';
+import type { Cue } from '#cues/cue';
+import type { CuedDocument } from '#cues/document.svelte.ts';
+import { cueOfStop } from '#cues/run-cues';
+import { answerLine, letterOf } from '#cues/stops';
+import { withPublicLink } from '#files/slide-link';
+import { paragraph, series } from '#i18n/words';
+import type { ShownBlock, Slide } from '#lessons/slide';
+import present from '#texts/present';
+import t from '#texts/slides';
+import captions from '#texts/video-captions';
+import type { RunInfo } from '#worker/protocol/index';
+import { isOwn } from '#worker/protocol/run-kind';
+import { cardOf } from './layout/cards';
+import { textCaption, type Caption } from './layout/script';
+
+/** Whether an author wrote the steps of a run. */
+export function isLesson(run: RunInfo | null): boolean {
+  return run !== null && !isOwn(run) && run.steps.some(({ frame }) => frame > 0);
+}
+
+/** `siteUrl` is null if the site has no public URL. A run without an author goes on to its last frame. */
+export function exportedCues({ cues, run }: CuedDocument, siteUrl: string | null): readonly Cue[] {
+  const linked = cues.map((cue) =>
+    cue.kind === 'slide' ? { ...cue, slide: withPublicLinks(cue.slide, siteUrl) } : cue,
+  );
+  const last = cues.at(-1);
+  if (run === null || isLesson(run) || (last !== undefined && last.kind !== 'step')) return linked;
+  const frame = run.frames - 1;
+  if (last?.frame === frame) return linked;
+  const end = cueOfStop(run, { frame, step: null, asks: null, answers: null }, last?.frame ?? 0);
+  const place = { key: '', label: '', step: (last?.step ?? -1) + 1, notes: '', choice: null };
+  return [...linked, { ...end, ...place, name: captions().end }];
+}
+
+function withPublicLinks(slide: Slide, siteUrl: string | null): Slide {
+  const blocks = slide.blocks.flatMap((block): ShownBlock | [] => {
+    if (block.of !== 'link') return block;
+    const { link } = withPublicLink({ link: block.href }, siteUrl);
+    return link === undefined ? [] : { ...block, href: link };
+  });
+  return { ...slide, blocks };
+}
+
+/** What an export leaves out of a document. `advice` says it of the links on slides with these headings. */
+export function warningsOf(
+  { cues, problems }: CuedDocument,
+  siteUrl: string | null,
+  advice: (headings: string) => string,
+): readonly string[] {
+  const unlinked = cues.flatMap((cue) =>
+    cue.kind === 'slide' &&
+    withPublicLinks(cue.slide, siteUrl).blocks.length < cue.slide.blocks.length
+      ? t().quoted(cue.name)
+      : [],
+  );
+  return unlinked.length === 0 ? problems : [...problems, advice(series(unlinked))];
+}
+
+/** What is read at rest. `summary` describes the cue's frame, in case no author has. */
+export function captionOf(cue: Cue, summary: string): Caption {
+  if (cue.kind === 'slide') return cardOf(cue.slide);
+  if (cue.kind === 'question') return { kind: 'question', question: cue.question, left: null };
+  const chosen = cue.choice === null ? '' : present().chosen(cue.choice.text);
+  if (cue.kind === 'comparison') {
+    // An author's conclusion need not say what the safer setting costs.
+    const isAuthored = cue.isOutcome && cue.text !== verdictText(cue.info);
+    const price = isAuthored ? (cue.info.verdict?.price.slice(-1) ?? []) : [];
+    const lead = chosen || (cue.name === cue.text ? '' : cue.name);
+    return textCaption(paragraph([cue.text, ...price]), lead);
+  }
+  if (cue.kind !== 'step')
+    return textCaption(cue.text, cue.kind === 'guess' ? present().guessFirst : chosen);
+  const { run, frame, answers, text } = cue;
+  const name = isLesson(run) ? run.steps.find((step) => step.frame === frame)?.name : undefined;
+  if (answers === null) return textCaption(text ?? name ?? summary, chosen);
+  // A question that no step answers has its right choice as the caption.
+  const words =
+    (text ?? name) === undefined
+      ? textCaption(answers.choices[answers.right]?.label ?? '', answers.ask)
+      : textCaption(text ?? name ?? '', answerLine(answers));
+  return { ...words, letter: letterOf(answers.right) };
+}
+
+/** Which model a document shows, or which two runs it compares. */
+export function subtitleOfDocument({ run, cues: [first] }: CuedDocument): string {
+  if (first?.kind === 'comparison') return series(first.info.sides.map(({ name }) => name));
+  return run?.modelTitle ?? '';
+}
