@@ -1,8 +1,8 @@
-/** Puts a talk, a lesson or a run into the single HTML file, which vite/single-file builds without one. */
+/** Puts a talk, a lesson, a run or a comparison into the single HTML file, which vite/single-file builds without one. */
 import { RUN_FILE_BYTES_MAX } from '#core/limits';
 import { compress, decompress } from './link-code';
 import { writeLesson } from './lesson-format';
-import { outgoingLesson, outgoingTalk, type Sending } from './outgoing';
+import { outgoingLesson, outgoingTalk, WITHOUT_NOTES, type Sending } from './outgoing';
 import { readAs } from './read-file';
 import { SHARED_BYTES_MAX } from './share-code';
 
@@ -11,6 +11,8 @@ export type ExportSubject = { readonly title: string } & (
   | { readonly kind: 'scenario'; readonly modelId: string; readonly scenarioId: string }
   | { readonly kind: 'ready-made-talk'; readonly id: string }
   | { readonly kind: 'playlist'; readonly text: string }
+  /** `hash` is its route, which carries the user's runs and lessons in it. */
+  | { readonly kind: 'comparison'; readonly hash: string }
   | {
       readonly kind: 'lesson' | 'run';
       readonly modelId: string;
@@ -36,7 +38,7 @@ export function fitsSingleFile(subject: ExportSubject): boolean {
 export async function withSubject(
   html: string,
   subject: ExportSubject,
-  sending: Sending = { withNotes: false },
+  sending = WITHOUT_NOTES,
 ): Promise<string> {
   const code = await compress(JSON.stringify(outgoingSubject(subject, sending)));
   return html.replace(SUBJECT, (_, start: string) => start + code);
@@ -48,7 +50,7 @@ function outgoingSubject(subject: ExportSubject, sending: Sending): ExportSubjec
   const text =
     subject.kind === 'playlist'
       ? outgoingTalk(source, sending)
-      : writeLesson(outgoingLesson(readAs('lesson', source)));
+      : writeLesson(outgoingLesson(readAs('lesson', source), sending));
   return { ...subject, text };
 }
 

@@ -1,15 +1,15 @@
 import { translated } from '#i18n/texts';
-import { upgradeScenarioId } from '#migrations/renamed';
 import { isShareCode } from '#input/share-code';
 import { tryLabelAt } from '#input/try-position';
 import { isOwnLessonId } from '#lessons/user-lesson';
 import type { RunContext } from '../../run/context';
 import type { UiContext } from '../../ui/context';
-import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-route';
+import type { ContentRoute } from '../../ui/routes/content-route';
 import { scenarioHash, withDisplay } from '../../ui/routes/route';
 import { downloadLesson } from '../editor/download';
 import { editing } from '../editor/editing.svelte';
 import { articleOf } from './article-link';
+import { portableComparison } from './portable-comparison';
 import t from '#texts/share';
 import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 
@@ -68,20 +68,9 @@ export async function shareComparison(
 ): Promise<void> {
   const { session, notify } = context;
   const isShared = await session.attempt(async () => {
-    const parts = await Promise.all(
-      (route.id ?? '').split('~').map(async (id) => {
-        if (route.page !== 'compare' || id.includes('=')) return id;
-        const portable = await session.request({
-          type: 'portableId',
-          id: upgradeScenarioId(id),
-          frame: null,
-        });
-        return portable.id;
-      }),
-    );
-    if (parts.includes(null)) notify(t().comparisonTooLarge);
+    const link = await portableComparison(session, route);
+    if (link === null) notify(t().comparisonTooLarge);
     else {
-      const link = formatContentRoute({ ...route, id: parts.join('~') });
       const { copyLink } = await translated(import('./copy-link'));
       await copyLink(context, ui, { link, canEmbed: false });
     }

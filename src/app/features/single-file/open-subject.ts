@@ -34,6 +34,8 @@ export async function addSubject(simulator: Simulator, subject: ExportSubject): 
         subject.shareCode ?? (await (subject.kind === 'run' ? linkCode : addLesson)(subject.text));
       return { hash: scenarioHash({ ...subject, scenarioId, at: null }) };
     }
+    case 'comparison':
+      return { hash: subject.hash };
     case 'ready-made-talk':
       return talkOpening(subject.id);
     case 'playlist': {

@@ -7,7 +7,11 @@ import type { RunInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
 import { withPublicLinks } from '#files/slide-link';
 import type { Session } from '../../run/session.svelte';
+import t from '#texts/share';
+import { RejectedRequest } from '../../run/simulator';
 import { publicLink } from '../../ui/page-link';
+import type { ContentRoute } from '../../ui/routes/content-route';
+import { portableComparison } from '../share/portable-comparison';
 
 /** The user's run, or else the lesson that the run plays. Rejects with RejectedRequest. */
 export async function subjectOfRun(session: Session, run: RunInfo): Promise<ExportSubject> {
@@ -20,6 +24,18 @@ export async function subjectOfRun(session: Session, run: RunInfo): Promise<Expo
   if (!isUserLessonId(scenarioId)) return { kind: 'scenario', title, modelId, scenarioId };
   const { text } = await session.request({ type: 'exportLesson', id: scenarioId });
   return { kind: 'lesson', title, modelId, text };
+}
+
+/** Rejects with RejectedRequest. */
+export async function subjectOfComparison(
+  session: Session,
+  route: ContentRoute,
+  title: string,
+): Promise<ExportSubject> {
+  const hash = await portableComparison(session, route);
+  if (hash !== null) return { kind: 'comparison', title, hash };
+  const reason = t().comparisonTooLarge;
+  throw new RejectedRequest({ kind: 'input', field: null, reason, advice: '' });
 }
 
 /** `id` names the playlist in URLs, and so tells a ready-made talk from the user's. Rejects with RejectedRequest. */

@@ -1,0 +1,22 @@
+// A lesson as a document, whose steps can have notes, blocks and pictures.
+import { lessonStepsOf } from './check';
+import { without } from './edit';
+import type { LessonStep, Scenario } from './scenario';
+
+export function withEachStep(lesson: Scenario, change: (step: LessonStep) => LessonStep): Scenario {
+  return {
+    ...lesson,
+    start: change(lesson.start),
+    steps: lesson.steps.map((each) => (each.beat ? { ...each, beat: change(each.beat) } : each)),
+  };
+}
+
+/** Without the pictures that none of its steps shows. */
+export function withUsedPictures(lesson: Scenario): Scenario {
+  const used = lessonStepsOf(lesson)
+    .flatMap(({ step }) => step.blocks ?? [])
+    .flatMap((block) => (block.of === 'picture' ? block.name : []));
+  const pictures = Object.entries(lesson.pictures ?? {}).filter(([name]) => used.includes(name));
+  if (pictures.length === 0) return without(lesson, 'pictures');
+  return { ...lesson, pictures: Object.fromEntries(pictures) };
+}
