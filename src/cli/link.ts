@@ -30,7 +30,7 @@ export const subcommand: Subcommand = {
                gives a link to the player instead of the article
   --base URL   Where the page is served (${DEFAULT_PAGE_URL}, as by isrscope serve)
   --frame N    The frame at which a run or lesson opens (0), or "end"
-  --notes      Put a talk's speaker notes into the link, where everyone who gets it can read them
+  --notes      Put the speaker notes of a lesson or a talk into the link, where everyone can read them
 
 Exits with 1 if the file is too large for a link or is Markdown with a failed expectation, and with 2 if it cannot be read.`,
 
@@ -45,10 +45,12 @@ Exits with 1 if the file is too large for a link or is Markdown with a failed ex
     const url = baseOf(values.base);
     const input = await inputOf(name, context);
     const [playable] = await playablesIn(input, context);
+    const sending = { withNotes: values.notes };
     if ('source' in input && input.source.kind === 'playlist') {
       if (values.frame !== undefined) throw new UsageError('A talk has no --frame.');
-      url.hash = await playlistHash(input.source, { withNotes: values.notes });
-    } else if (playable !== undefined) url.hash = await runHash(playable, values.frame, context);
+      url.hash = await playlistHash(input.source, sending);
+    } else if (playable !== undefined)
+      url.hash = await runHash(playable, values.frame, sending, context);
     await context.print(url.href);
     warnOfReach(url.href, 'name a public copy of isrscope with --base', context);
     if (url.href.length > LONG_LINK) {
@@ -68,6 +70,7 @@ function baseOf(text: string): URL {
 async function runHash(
   playable: Playable,
   wanted: string | undefined,
+  sending: Sending,
   context: Context,
 ): Promise<string> {
   const track = await replay(playable, context);
@@ -81,7 +84,7 @@ async function runHash(
     );
   }
   if ('scenario' in playable) return `/${track.modelId}/${playable.scenario.id}/${frame}`;
-  const code = await shareCodeOf(linkContentOf(playable, track), track, frame);
+  const code = await shareCodeOf(linkContentOf(playable, track), track, frame, sending);
   if (code === null) throw tooLarge();
   return `/${track.modelId}/${code}`;
 }

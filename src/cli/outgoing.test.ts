@@ -9,10 +9,13 @@ import { identify, readAs } from '#files/read-file';
 import { readShareCode, writeShareCode } from '#files/share-code';
 import { readSubject } from '#files/single-file';
 import {
+  DOCUMENT_NOTES,
   markersIn,
   NOTES,
   PLANTED_LESSON,
+  plantedDocument,
   plantedTalk,
+  SHOWN_BY_DOCUMENT,
   SHOWN_BY_LESSON,
   SHOWN_BY_TALK,
 } from '#files/testing/planted';
@@ -104,6 +107,51 @@ test.each(WAYS)('a branch’s %s has its lesson up to where it leaves', async (_
   expect(markersIn(await send(await branchAfter(2, { brokers: 5 })))).toEqual(['@title']);
   expect(markersIn(await send(await branchAfter(4)))).toEqual(only(/^@(?!try|summary|key|source)/));
 });
+
+test.each(WAYS)(
+  'a document’s %s has what it shows, and its own notes only if asked',
+  async (_, send) => {
+    const sent = await send(plantedDocument());
+    expect(markersIn(sent)).toEqual(SHOWN_BY_DOCUMENT);
+    expect(await send(sent)).toBe(sent);
+    expect(markersIn(await send(plantedDocument(), '--notes'))).toEqual(
+      [...SHOWN_BY_DOCUMENT, ...DOCUMENT_NOTES].sort(),
+    );
+  },
+);
+
+test('an include takes along the steps in its range, and only their headlines if it retells them', async () => {
+  const carried = async (include: object, caption?: string) =>
+    markersIn(await link(plantedDocument(include, caption))).filter(
+      (marker) => !/^@(first|last|title)/.test(marker),
+    );
+  expect(await carried({ from: '@SHOWN-name', to: '@shown-name' }, 'In my words.')).toEqual(
+    markersIn('@omitted-headline @shown-headline @shown-name'),
+  );
+  expect(await carried({ to: '@omitted-label' })).toEqual(
+    markersIn(
+      '@start-name @start-headline @start-explanation @omitted-label @omitted-name @omitted-headline @omitted-explanation @omitted-question @omitted-photo',
+    ),
+  );
+  // The caption before a question stays while that is asked.
+  expect(await carried({ from: '@later-label' })).toEqual(
+    markersIn(
+      '@omitted-headline @shown-headline @shown-explanation @later-label @later-name @later-headline @later-explanation @later-question @later-photo @later-record',
+    ),
+  );
+  expect(await carried({ from: 'gone', to: 'gone' })).toEqual([]);
+});
+
+test.each(WAYS)(
+  'a branch’s %s has no notes even if asked, and nothing of later slides',
+  async (_, send) => {
+    const commands = [LESSON.steps[0]?.command, { type: 'crash', node: 2 }];
+    const text = JSON.stringify({ config: LESSON.config, commands });
+    const shared = { text, lessonText: plantedDocument(), frame: 0, checksum: '00000000' };
+    const branch = `https://tools.example/#/kafka/${defined(await writeShareCode(shared))}`;
+    expect(markersIn(await send(branch, '--notes'))).toEqual(['@first-heading', '@first-picture']);
+  },
+);
 
 test('PowerPoint gets the notes, and a PDF cannot be asked for them', async () => {
   const recorder = withRecorder({

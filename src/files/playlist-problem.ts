@@ -11,8 +11,8 @@ import {
 import slideFile from '#texts/slide-file';
 import { linkProblem } from './slide-link';
 
-interface Problem {
-  readonly field: string;
+interface Problem<Field = string> {
+  readonly field: Field;
   readonly reason: string;
 }
 
@@ -40,7 +40,9 @@ export function problemOf(item: PlaylistItem, known: readonly KnownScenario[]): 
   return null;
 }
 
-function slideProblem(slide: PlaylistSlide): Problem | null {
+export function slideProblem(
+  slide: PlaylistSlide,
+): Problem<'heading' | 'text' | 'code' | 'picture' | 'link'> | null {
   const { heading, picture, link = '' } = slide;
   if (isBlank(heading)) return { field: 'heading', reason: t().missing };
   if (slideLines(slide).length > SLIDE_LINES_MAX) {

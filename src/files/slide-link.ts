@@ -1,6 +1,9 @@
 import { SLIDE_LINK_MAX } from '#core/limits';
 import { opensElsewhere } from '#input/link-reach';
 import { isSlide, type PlaylistItem } from '#lessons/playlist';
+import { lessonStepsOf } from '#lessons/check';
+import { withEachStep } from '#lessons/document';
+import type { Block, Scenario } from '#lessons/scenario';
 
 /** Whether a link is a route of this page, such as `#/drills`. */
 function isRoute(link: string): boolean {
@@ -46,4 +49,16 @@ export function slidesLosingLinks(items: readonly PlaylistItem[], siteUrl: strin
     .filter(isSlide)
     .filter((slide) => slide.link?.trim() && withPublicLink(slide, siteUrl).link === undefined)
     .map(({ heading }) => heading);
+}
+
+/** The same for the links in a lesson's blocks. */
+export function lessonWithPublicLinks(lesson: Scenario, siteUrl: string | null): Scenario {
+  const withPublic = (block: Block): Block | [] => {
+    if (block.of !== 'link') return block;
+    const { link } = withPublicLink({ link: block.href }, siteUrl);
+    return link === undefined ? [] : { ...block, href: link };
+  };
+  return withEachStep(lesson, (step) =>
+    step.blocks === undefined ? step : { ...step, blocks: step.blocks.flatMap(withPublic) },
+  );
 }

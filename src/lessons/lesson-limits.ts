@@ -14,6 +14,8 @@ export const STEP_NAME_MAX = 60;
 export const BLOCK_TEXT_MAX = 10_000;
 /** Levels of a list below its first. */
 export const LIST_DEPTH_MAX = 8;
+/** The planned length of a presentation, in minutes. */
+export const LESSON_MINUTES_MAX = 600;
 /** Choices of a question. */
 export const CHOICES_MAX = 6;
 /** Steps that the editor proposes for a run. */

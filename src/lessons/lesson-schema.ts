@@ -7,7 +7,7 @@ import { list, text, whole } from '#input/schemas';
 import type { Schema } from '#input/validate';
 import { anyCommand } from '#models/command-schema';
 import { MODELS } from '#models/index';
-import { LESSON_COMMANDS_MAX, PLAYLIST_LESSONS_MAX } from './lesson-limits';
+import { LESSON_COMMANDS_MAX, LESSON_MINUTES_MAX, PLAYLIST_LESSONS_MAX } from './lesson-limits';
 import { CHAPTERS, WITHHOLDABLE } from './lesson-names';
 import { label, many, name, optional, probeValue, prose, subject } from './schema/common';
 import { conclusion } from './schema/conclusion';
@@ -82,7 +82,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     /** What the scenario assumes: the first lessons of the course, the whole course, or knowledge of Kafka's internals. */
     level: optional(v.picklist(['beginner', 'intermediate', 'advanced'])),
     /** The length of a presentation, from which the presenter's window plans when each step should end. */
-    minutes: optional(whole(1, 600)),
+    minutes: optional(whole(1, LESSON_MINUTES_MAX)),
     /** Symptoms and terms that people would search for and that its texts do not contain, such as "data loss". */
     keywords: optional(many(name)),
     /** The model that runs it. A file may leave it out, as in a run file. */

@@ -4,6 +4,8 @@ import type { Scenario } from './scenario';
 export const OWN_PREFIX = 'my-';
 /** The id of a lesson that came with a link is this, followed by a hash of its content. */
 export const GUEST_PREFIX = 'guest-';
+/** The id of the document that is made of a stored talk for presenting it is this, followed by a hash of its content. */
+export const TALK_PREFIX = `${GUEST_PREFIX}talk-`;
 
 export function isOwnLessonId(id: string): boolean {
   return id.startsWith(OWN_PREFIX);

@@ -80,7 +80,7 @@
     {/snippet}
   </ChunkOutlet>
 {:else if dialog?.kind === 'link'}
-  <LinkDialog url={dialog.url} canEmbed={dialog.canEmbed} />
+  <LinkDialog url={dialog.url} urlWithNotes={dialog.urlWithNotes} canEmbed={dialog.canEmbed} />
 {:else if dialog?.kind === 'report'}
   <Dialog title={dialog.title} onclose={dialogs.close}>
     {#each dialog.parts as { text, items } (text)}

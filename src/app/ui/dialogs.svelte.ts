@@ -20,7 +20,13 @@ export type DialogRequest =
     }
   | { readonly kind: 'embed' }
   /** A link that the browser did not let the page copy. */
-  | { readonly kind: 'link'; readonly url: string; readonly canEmbed: boolean }
+  | {
+      readonly kind: 'link';
+      readonly url: string;
+      /** Set for a lesson with notes; null if they make it too large for a link. */
+      readonly urlWithNotes?: string | null;
+      readonly canEmbed: boolean;
+    }
   | { readonly kind: 'compare' }
   /** The open run's configuration, from which another run can be started. */
   | { readonly kind: 'configuration' }

@@ -2,6 +2,7 @@
 import { writeLesson } from '../lesson-format';
 import { readAs } from '../read-file';
 import { writePlaylist } from '../write-playlist';
+import { PICTURES } from './pictures';
 
 const step = (name: string) => ({
   label: `@${name}-label`,
@@ -80,6 +81,56 @@ export function plantedTalk(labels = ['@shown-label']): string {
   return writePlaylist({ title: 'Talk', items: [slide, ...steps] }, [PLANTED_LESSON, unused]);
 }
 
+const PICTURE = `data:image/png;base64,${PICTURES.png.plain}`;
+const NO_COMMAND = { type: 'advanceClock', ms: 0 };
+
+const slide = (name: string) => ({
+  label: `${name}-slide`,
+  name: `@${name}-heading`,
+  text: '',
+  slide: 'section',
+  blocks: [{ of: 'picture', name: `@${name}-picture`, description: 'A picture' }],
+  notes: `@${name}-note`,
+});
+
+/** A document with a slide, a command, a step with this include, and another slide. It also has a picture and a lesson that it does not use. */
+export function plantedDocument(
+  include: object = { from: '@shown-label', to: '@shown-label' },
+  caption = '',
+): string {
+  const carried = {
+    ...fields,
+    steps: fields.steps.map(({ beat, ...rest }) => ({
+      ...rest,
+      ...(beat && {
+        beat: {
+          ...beat,
+          notes: '@carried-note',
+          blocks: [{ of: 'picture', name: beat.label.replace('label', 'photo'), description: '' }],
+        },
+      }),
+    })),
+    pictures: { '@omitted-photo': PICTURE, '@shown-photo': PICTURE, '@later-photo': PICTURE },
+  };
+  const included = {
+    label: 'included',
+    text: caption,
+    include: { scenario: fields.id, ...include },
+  };
+  const document = {
+    title: 'Document',
+    start: slide('first'),
+    steps: [
+      { command: write('a'), beat: { label: 'written', text: 'Written.', notes: '@written-note' } },
+      { command: NO_COMMAND, beat: included },
+      { command: NO_COMMAND, beat: slide('last') },
+    ],
+    pictures: { '@first-picture': PICTURE, '@last-picture': PICTURE, '@unused-picture': PICTURE },
+    lessons: [carried, { ...fields, id: 'my-unused', title: '@unused' }],
+  };
+  return writeLesson(readAs('lesson', { text: JSON.stringify(document), name: null }));
+}
+
 export function markersIn(text: string): readonly string[] {
   return [...new Set(text.match(/@[a-z-]+/g))].sort();
 }
@@ -88,6 +139,13 @@ export function markersIn(text: string): readonly string[] {
 export const SHOWN_BY_TALK = markersIn(
   '@heading @title @omitted-headline @shown-label @shown-name @shown-headline @shown-explanation @shown-question',
 );
+
+/** The markers that the document of {@link plantedDocument} shows by default. */
+export const SHOWN_BY_DOCUMENT = markersIn(
+  `${SHOWN_BY_TALK.join(' ').replace('@heading', '')} @shown-photo @first-heading @first-picture @last-heading @last-picture`,
+);
+
+export const DOCUMENT_NOTES = ['@first-note', '@last-note', '@written-note'];
 
 export const NOTES = ['@slide-note', '@step-note'];
 

@@ -24,7 +24,8 @@
   const scenarioId = $derived(chosen ?? start ?? first);
   const scenario = $derived(scenarioOf(catalogue, scenarioId));
   let picked = $state.raw<ReadonlySet<string>>(new Set());
-  const all = $derived(scenario?.steps.map(({ label }) => label) ?? []);
+  const offered = $derived(scenario?.steps.filter(({ leavesStage }) => !leavesStage) ?? []);
+  const all = $derived(offered.map(({ label }) => label));
 
   function add(from: ScenarioSummary, steps: readonly string[]): void {
     onadd(
@@ -62,7 +63,7 @@
   </div>
   {#if scenario !== null}
     <div class="steps inline">
-      {#each scenario.steps as { label, name, isAsked } (label)}
+      {#each offered as { label, name, isAsked } (label)}
         <label class="option">
           <input
             type="checkbox"

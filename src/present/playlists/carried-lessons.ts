@@ -4,6 +4,7 @@ import type { Content } from '#files/kinds';
 import { linkCode } from '#files/link-code';
 import { lessonOfTalk, outgoingTalk, type Sending } from '#files/outgoing';
 import { readAs } from '#files/read-file';
+import { without } from '#lessons/edit';
 import { PLAYLIST_LESSONS_MAX } from '#lessons/lesson-limits';
 import { GUEST_PREFIX, isOwnLessonId, isUserLessonId } from '#lessons/user-lesson';
 import { scenarioOf } from '#app/run/scenario-of';
@@ -25,7 +26,7 @@ export async function playlistFileOf(session: Session, playlist: Playlist): Prom
   );
   const text = writePlaylist(
     playlist,
-    files.map((file) => file.text),
+    files.map((file) => withoutCarried(file.text)),
   );
   if (files.length > PLAYLIST_LESSONS_MAX || text.length > PLAYLIST_BYTES_MAX) {
     throw rejection(
@@ -34,6 +35,11 @@ export async function playlistFileOf(session: Session, playlist: Playlist): Prom
     );
   }
   return text;
+}
+
+/** A carried lesson carries no others. A talk never shows them, because it cannot borrow an include. */
+function withoutCarried(text: string): string {
+  return writeLesson(without(readAs('lesson', { text, name: null }), 'lessons'));
 }
 
 /** The code in a playlist's link. Rejects with RejectedRequest. */

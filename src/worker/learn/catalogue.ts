@@ -1,6 +1,7 @@
 import type { Exercise } from '#lessons/exercise';
 import type { Scenario } from '#lessons/scenario';
 import { localizeScenario } from '#lessons/localize';
+import { leavesStage } from '#lessons/slide';
 import { TRY_LABEL } from '#input/try-position';
 import { GUEST_PREFIX } from '#lessons/user-lesson';
 import { DAY_LABELS, FIGURE_LESSONS } from '#content/essay/figure-lessons';
@@ -81,7 +82,13 @@ function summaryOf(scenario: Scenario): ScenarioSummary {
     asked += question === undefined ? '' : localized.question(question, step).ask;
     if (step === undefined) continue;
     const { label, name, text } = localized.step(step);
-    summaries.push({ label, name, letters: charactersOf(text + asked), isAsked: asked !== '' });
+    summaries.push({
+      label,
+      name,
+      letters: charactersOf(text + asked),
+      isAsked: asked !== '',
+      ...(leavesStage(step) && { leavesStage: true }),
+    });
     asked = '';
   }
   if (scenario.tryIt !== undefined)

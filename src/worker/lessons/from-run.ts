@@ -1,7 +1,8 @@
 import type { TrackHandle } from '#engine/track-handle';
 import { lessonStepsOf } from '#lessons/check';
 import { localizeConclusion, localizeScenario } from '#lessons/localize';
-import type { Scenario } from '#lessons/scenario';
+import type { LessonStep, Scenario } from '#lessons/scenario';
+import { leavesStage } from '#lessons/slide';
 import { localizeTryIt } from '#lessons/try-it/words';
 import { sharedCommands } from '../scenarios/lesson';
 import t from '#texts/own-lessons';
@@ -35,7 +36,7 @@ export function lessonFromRun(
   origin: Scenario | null,
 ): Scenario {
   const shared = sharedCommands(origin, track);
-  const narrated = origin === null || shared === 0 ? null : localizedCopy(origin);
+  const narrated = origin === null || shared === 0 ? null : captionsOf(localizedCopy(origin));
   const start = narrated?.start ?? { label: 'start', name: t().startName, text: t().startCaption };
   const lesson: Scenario = {
     id: 'lesson',
@@ -64,5 +65,22 @@ export function lessonFromRun(
     ...lesson,
     ...(withholds.length > 0 ? { withholds } : {}),
     checks: narrated?.checks.filter(({ after }) => labels.includes(after)) ?? [],
+  };
+}
+
+/** A lesson with only what the editor can keep: the captions of the steps on its own stage. */
+function captionsOf(lesson: Scenario): Scenario {
+  const caption = ({ label, name, text, subject }: LessonStep): LessonStep => ({
+    label,
+    ...(name !== undefined && { name }),
+    text,
+    ...(subject && { subject }),
+  });
+  return {
+    ...lesson,
+    start: caption(lesson.start),
+    steps: lesson.steps.map(({ beat, ...rest }) =>
+      beat === undefined || leavesStage(beat) ? rest : { ...rest, beat: caption(beat) },
+    ),
   };
 }

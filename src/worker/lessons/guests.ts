@@ -1,5 +1,5 @@
 import { isServedLessonId } from '#input/served-lesson';
-import { GUEST_PREFIX } from '#lessons/user-lesson';
+import { carrierOf, GUEST_PREFIX, TALK_PREFIX } from '#lessons/user-lesson';
 import { scenarioIdOf } from '../storage/run';
 import { GUEST_VISITS_KEY } from '../storage/stored-format';
 import type { RunContext } from '../runs/run-context';
@@ -9,6 +9,8 @@ import { deleteOutdatedRuns } from './outdated-runs';
 export const GUEST_DAYS = 30;
 /** Lessons from links that are kept, which is twice what a talk can carry. Older ones are deleted. */
 const GUESTS_MAX = 100;
+/** Documents of stored talks that are kept. Every edit of a talk makes a new one when the talk is presented. */
+export const TALKS_MAX = 3;
 const DAY_MS = 86_400_000;
 
 /**
@@ -30,11 +32,14 @@ export async function tidyGuests(context: RunContext, arrived: string | null): P
       .toSorted(([, one], [, other]) => other - one);
     const needed = await idsInUse(context, [arrived]);
     const kept = [];
-    let links = 0;
+    let [links, talks] = [0, 0];
     for (const [id, atMs] of visits) {
+      const isTalk = id.startsWith(TALK_PREFIX);
+      if (isTalk) talks += 1;
       // Versions of a served lesson file do not count towards the limit on lessons from links.
-      if (!isServedLessonId(id)) links += 1;
-      if (needed.has(id) || (links <= GUESTS_MAX && now - atMs < GUEST_DAYS * DAY_MS)) {
+      else if (!isServedLessonId(id)) links += 1;
+      const hasRoom = isTalk ? talks <= TALKS_MAX : links <= GUESTS_MAX;
+      if (needed.has(id) || (hasRoom && now - atMs < GUEST_DAYS * DAY_MS)) {
         kept.push([id, atMs]);
       } else {
         await lessons.delete(id);
@@ -79,12 +84,13 @@ async function idsInUse(
   kept: readonly (string | null)[],
 ): Promise<ReadonlySet<string | null | undefined>> {
   await repository.refresh();
-  return new Set([
+  const ids = [
     ...kept,
     scenarioIdOf((await repository.store?.lastOpened()) ?? ''),
     ...repository.summaries().map(({ scenarioId }) => scenarioId),
     ...repository.storedIds().map((runId) => runs.find(runId)?.open.run.scenarioId),
-  ]);
+  ];
+  return new Set(ids.map((id) => carrierOf(id ?? '')?.id ?? id));
 }
 
 /** When each guest (a lesson from a link) last arrived, in ms, by id. If the stored value is damaged, all guests count as new. */

@@ -11,11 +11,18 @@ import { fileNameOf } from '#i18n/file-name';
 import { number } from '#i18n/format';
 import { isServedLessonId, SERVED_PREFIX } from '#input/served-lesson';
 import type { AwaitedRecord } from '#lessons/awaited-record';
+import { hasTalkParts } from '#lessons/document';
 import type { Cut } from '#lessons/edit';
 import { LESSON_COMMANDS_MAX } from '#lessons/lesson-limits';
 import { breaksOf } from '#lessons/problems';
 import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
-import { asUserLesson, GUEST_PREFIX, isOwnLessonId, OWN_PREFIX } from '#lessons/user-lesson';
+import {
+  asUserLesson,
+  GUEST_PREFIX,
+  isOwnLessonId,
+  OWN_PREFIX,
+  TALK_PREFIX,
+} from '#lessons/user-lesson';
 import { checkTitle } from '../validation/check-input';
 import { learnEntryOf } from '../learn/entries';
 import t from '#texts/own-lessons';
@@ -30,6 +37,7 @@ import { lessonFromRun, localizedCopy } from './from-run';
 import { checkVariations } from '../try-it/requests';
 import { removeServedGuests, tidyGuests } from './guests';
 import { deleteOutdatedRuns } from './outdated-runs';
+import { withLessonsOfTalk } from './talks';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, replayOf, reviewOf } from './review';
 import { runsClock } from '#engine/runs-clock';
@@ -74,11 +82,18 @@ export async function copyLesson(context: RunContext, { id }: OfLesson): Promise
 /**
  * Makes the lesson in a file or link available as a scenario. With `keep` the lesson is added to Learn, unless Learn already
  * has it. Otherwise the lesson is a guest, which is stored for reloads and other windows but is not on Learn. With `isServed`,
- * the guest is a version of a local server's file, and never shares an id with a link's lesson.
+ * the guest is a version of a local server's file, and never shares an id with a link's lesson. With `isTalk`, it is the
+ * document of a stored talk, which no list shows.
  */
 export async function addLesson(
   context: RunContext,
-  { text, name, keep, isServed = false }: Source & { keep: boolean; isServed?: boolean },
+  {
+    text,
+    name,
+    keep,
+    isServed = false,
+    isTalk = false,
+  }: Source & { keep: boolean; isServed?: boolean; isTalk?: boolean },
 ): Promise<LessonId & { readonly problems: readonly string[] }> {
   const label = name ?? t().theLesson;
   let file: LessonFile | undefined;
@@ -94,10 +109,11 @@ export async function addLesson(
       (each) =>
         isOwnLessonId(each.id) === keep &&
         isServedLessonId(each.id) === isServed &&
+        each.id.startsWith(TALK_PREFIX) === isTalk &&
         each.lesson !== null &&
         writeLesson({ ...each.lesson, id: lesson.id }) === content,
     );
-    const prefix = isServed ? SERVED_PREFIX : GUEST_PREFIX;
+    const prefix = isServed ? SERVED_PREFIX : isTalk ? TALK_PREFIX : GUEST_PREFIX;
     const id = same?.id ?? (keep ? await freeId(context) : prefix + contentHash(content));
     if (same === undefined) await store.write(id, writeLesson({ ...lesson, id }));
     if (!keep) await tidyGuests(context, id);
@@ -122,8 +138,15 @@ export async function removeServedLessons(
   return { type: 'done' } as const;
 }
 
+/** A lesson for the editor, which opens only what its forms can keep whole. */
 export async function loadLesson(context: RunContext, { id }: OfLesson): Promise<EditedLesson> {
   const lesson = await find(context, id);
+  if (hasTalkParts(lesson)) {
+    throw new Rejection({ kind: 'input', field: null }, () => {
+      const sentence = t().editMarkdown;
+      return { reason: sentence, sentence, advice: '' };
+    });
+  }
   return await edited(context, lesson, await trackOf(context, lesson));
 }
 
@@ -172,7 +195,7 @@ export async function exportLesson(context: RunContext, { id }: OfLesson): Promi
   // A lesson that cannot be read is saved as it is stored, so that its author can fix it.
   if (stored?.lesson === null)
     return { type: 'file', name: fileNameOf(id, 'lesson.json'), text: stored.text };
-  const lesson = await find(context, id);
+  const lesson = await withLessonsOfTalk(context, await find(context, id));
   return { type: 'file', name: fileNameOf(lesson.title, 'lesson.json'), text: writeLesson(lesson) };
 }
 

@@ -6,6 +6,7 @@ import { isShareCode } from '#input/share-code';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { findRun } from '../runs/find-run';
 import { addLesson } from '../lessons/requests';
+import { withLessonsOfTalk } from '../lessons/talks';
 import type { ActiveRun } from '../runs/open-run';
 import type { Failure } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
@@ -18,23 +19,24 @@ import { shareCodeOf } from './write-link';
 
 /**
  * The id that names a scenario or a run in a URL for any browser: the id of a built-in scenario, or else a share code, which
- * opens at `frame`. Null if the code would be too large.
+ * opens at `frame`. Null if the code would be too large. `withNotes` applies to a lesson, and never to a branch.
  */
 export async function portableId(
   context: RunContext,
-  { id, frame }: { id: string; frame: FrameIndex | null },
+  { id, frame, withNotes = false }: { id: string; frame: FrameIndex | null; withNotes?: boolean },
 ): Promise<{ readonly type: 'portableId'; readonly id: string | null }> {
   if (isShareCode(id)) {
     // A code that an earlier release wrote may hold more than it shows.
     const { link, track } = await replayLink(id);
     const at = link.frame === null ? null : Math.min(link.frame, track.frameCount - 1);
-    return { type: 'portableId', id: await shareCodeOf(link, track, at) };
+    return { type: 'portableId', id: await shareCodeOf(link, track, at, { withNotes }) };
   }
   const found = await findRun(context, id);
   if (found === null) throw notFound('run', id);
   const { run, track } = found;
   const scenario = await context.scenarios.find(run.scenarioId);
-  const lesson = scenario !== null && isUserLessonId(scenario.id) ? scenario : null;
+  const isUsers = scenario !== null && isUserLessonId(scenario.id);
+  const lesson = isUsers ? await withLessonsOfTalk(context, scenario) : null;
   const at = frame === null ? null : checkFrame(track, frame, 'frame');
   if (run.kind === 'own' || 'narration' in found) {
     const file = { ...run, scenarioId: scenario?.id ?? null, commands: track.commands };
@@ -42,7 +44,10 @@ export async function portableId(
   }
   return {
     type: 'portableId',
-    id: lesson === null ? run.scenarioId : await shareCodeOf({ run: null, lesson }, track, at),
+    id:
+      lesson === null
+        ? run.scenarioId
+        : await shareCodeOf({ run: null, lesson }, track, at, { withNotes }),
   };
 }
 

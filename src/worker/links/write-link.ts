@@ -2,7 +2,7 @@ import { isEqual } from 'es-toolkit';
 import type { FrameIndex } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import { writeLesson } from '#files/lesson-format';
-import { lessonOfBranch, outgoingLesson } from '#files/outgoing';
+import { lessonOfBranch, outgoingLesson, type Sending } from '#files/outgoing';
 import type { RunFile } from '#files/run-format';
 import { writeShareCode } from '#files/share-code';
 import type { Scenario } from '#lessons/scenario';
@@ -25,10 +25,11 @@ export async function shareCodeOf(
   { run, lesson }: LinkContent,
   track: TrackHandle,
   frame: FrameIndex | null,
+  sending?: Sending,
 ): Promise<string | null> {
   const position = { frame, checksum: checksumOf(track, frame) };
   if (run === null) {
-    const text = portableText(outgoingLesson(lesson));
+    const text = portableText(outgoingLesson(lesson, sending));
     return await writeShareCode({ ...position, text, lessonText: null });
   }
   const branch = {

@@ -183,7 +183,7 @@ export interface SimulatorRequests {
 
   /** Returns an id that opens a scenario or a run in any browser: a built-in id or a share code. Null if the code is too large. */
   portableId: Call<
-    { id: string; frame: FrameIndex | null },
+    { id: string; frame: FrameIndex | null; withNotes?: boolean },
     Tagged<'portableId', { id: string | null }>
   >;
 
@@ -268,7 +268,7 @@ export interface SimulatorRequests {
   // The user's lessons. lessons/requests.ts describes each request.
   ownLessons: Call<unknown, OwnLessons>;
   addLesson: Call<
-    { text: string; name: string | null; keep: boolean; isServed?: boolean },
+    { text: string; name: string | null; keep: boolean; isServed?: boolean; isTalk?: boolean },
     LessonId & { readonly problems: readonly string[] }
   >;
   removeServedLessons: Call<{ kept: readonly string[] }, Done>;

@@ -162,6 +162,8 @@ export interface StepSummary {
   readonly letters: number;
   /** Whether a question is asked before the step. */
   readonly isAsked: boolean;
+  /** Set for a slide, a replay or an include, which a talk cannot borrow. */
+  readonly leavesStage?: true;
 }
 
 /** An exercise from MiniKafka's book, and the run that solved it in this browser, if any. */

@@ -1,7 +1,7 @@
 import type { Scenario } from '#lessons/scenario';
 import { chosen } from '#i18n/texts';
-import { localizeScenario } from '#lessons/localize';
-import { asUserLesson, carrierOf, isUserLessonId } from '#lessons/user-lesson';
+import type { Language } from '#i18n/languages';
+import { asUserLesson, carrierOf, isUserLessonId, TALK_PREFIX } from '#lessons/user-lesson';
 import type { TrackHandle } from '#engine/track-handle';
 import { scenarioOfRun } from '#migrations/scenario-versions';
 import { LessonStore } from '../storage/lesson-store';
@@ -19,6 +19,8 @@ interface Played {
 /** Loads built-in scenarios and the user's lessons on demand, and caches them. A load that failed is tried again on the next use. */
 export class Scenarios {
   private readonly cache = new Map<string, Scenario>();
+  /** The language that was chosen when each scenario was loaded. */
+  private readonly languages = new Map<string, Language>();
   /** The user's lessons and those from links. */
   readonly lessonStore: LessonStore;
 
@@ -31,9 +33,10 @@ export class Scenarios {
     this.lessonStore = new LessonStore(keyValue);
   }
 
-  /** The user's lessons and those from links, without the ones that cannot be read. */
+  /** The user's lessons and those from links, without the documents of talks and the ones that cannot be read. */
   async userLessons(): Promise<readonly Scenario[]> {
-    return (await this.lessonStore.list()).flatMap(({ lesson }) => lesson ?? []);
+    const stored = await this.lessonStore.list();
+    return stored.flatMap(({ id, lesson }) => (id.startsWith(TALK_PREFIX) ? [] : (lesson ?? [])));
   }
 
   /** The id of the default scenario, which opens when there is no other run to show. */
@@ -61,11 +64,13 @@ export class Scenarios {
     if (load === undefined) return null;
     try {
       const cached = this.cached(id);
+      const { language } = chosen();
       const isCurrent =
         cached !== null &&
-        (this.loaders.has(cached.id) || localizeScenario(cached).language === chosen().language);
+        (this.loaders.has(cached.id) || this.languages.get(cached.id) === language);
       const scenario = isCurrent ? cached : await load();
       this.cache.set(scenario.id, scenario);
+      this.languages.set(scenario.id, language);
       return scenario;
     } catch {
       throw scenarioNotLoaded();

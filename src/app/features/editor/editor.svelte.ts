@@ -75,6 +75,7 @@ export class LessonEditor {
         latest.saved = saved;
       else latest = new LessonEditor(context, saved);
     });
+    if (!isLoaded) editing.close();
     return isLoaded ? latest : null;
   }
 

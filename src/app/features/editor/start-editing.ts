@@ -18,6 +18,8 @@ export async function startEditing({ session, player }: RunContext): Promise<voi
     const { run, index } = session;
     if (run === null) return;
     const source = isOwn(run) ? null : run.scenarioId;
+    // This rejects a lesson that the editor cannot keep whole, before a copy is made.
+    if (source !== null) await session.request({ type: 'loadLesson', id: source });
     if (source !== null && isOwnLessonId(source)) {
       editing.open(source);
       return;

@@ -1,6 +1,7 @@
 import { partOf } from '#content/course/order';
 import { ONE_MINUTE } from '#content/one-minute';
 import { TRANSLATED_ARTICLES } from '#content/scenarios/order';
+import { isTalkId } from '#content/talks/ids';
 import { chosen } from '#i18n/texts';
 import { stepSection, TRY_SECTION } from '#input/article-link';
 import { articlePath } from '#input/article-path';
@@ -21,11 +22,12 @@ export function articleOf(scenario: { modelId: string; scenarioId: string }): st
   return articlePath(scenario, isArticleTranslated(scenario.scenarioId) ? chosen().language : 'en');
 }
 
-/** The section of an article that describes the step at the playhead. Null for the user's own runs and lessons. */
+/** The section of an article that describes the step at the playhead. Null for talks, and for the user's own runs and lessons. */
 export function currentSectionLink({ session, narrative }: RunContext): string | null {
   if (session.run === null) return null;
   const { modelId, scenarioId, kind } = session.run;
   if (scenarioId === null || isUserLessonId(scenarioId) || isOwn(session.run)) return null;
+  if (isTalkId(scenarioId)) return null;
   const article = articleOf({ modelId, scenarioId });
   if (kind === 'tryIt') return `${article}#${TRY_SECTION}`;
   const step = narrative.step ?? narrative.reachedStep;

@@ -34,3 +34,9 @@ export async function copyLink(
     canEmbed ? { label: t().embed, run: embed } : null,
   );
 }
+
+/** Lets the user choose between a lesson's link without its notes, and the one with them. That is null if it is too large. */
+export function offerNotes({ dialogs }: UiContext, link: string, withNotes: string | null): void {
+  const urlWithNotes = withNotes === null ? null : pageLink(withNotes);
+  dialogs.open({ kind: 'link', url: pageLink(link), urlWithNotes, canEmbed: true });
+}

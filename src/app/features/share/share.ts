@@ -1,3 +1,5 @@
+import { isTalkId } from '#content/talks/ids';
+import type { FrameIndex } from '#core/ids';
 import { translated } from '#i18n/texts';
 import { isShareCode } from '#input/share-code';
 import { tryLabelAt } from '#input/try-position';
@@ -47,17 +49,28 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
       return;
     }
     const tryAt = tryIt === null ? null : tryLabelAt(tryIt, frame);
-    // A share code holds its own frame.
-    const link = isShareCode(id)
-      ? scenarioHash({ modelId, scenarioId: id, at: tryAt })
-      : `${articleOf({ modelId, scenarioId: id })}#${tryAt ?? frame}`;
-    const { copyLink } = await translated(import('./copy-link'));
-    await copyLink(context, ui, {
-      link: withDisplay(link, diagram.display),
-      canEmbed: true,
-      opensAtStart,
-    });
+    const linkTo = (scenarioId: string): string =>
+      withDisplay(linkOf({ modelId, scenarioId }, tryAt, frame), diagram.display);
+    const noted =
+      isOwn(run) || !isShareCode(id)
+        ? { id }
+        : await session.request({ type: 'portableId', ...shared, withNotes: true });
+    const { copyLink, offerNotes } = await translated(import('./copy-link'));
+    if (noted.id === id)
+      await copyLink(context, ui, { link: linkTo(id), canEmbed: true, opensAtStart });
+    else offerNotes(ui, linkTo(id), noted.id === null ? null : linkTo(noted.id));
   });
+}
+
+function linkOf(
+  scenario: { modelId: string; scenarioId: string },
+  tryAt: string | null,
+  frame: FrameIndex,
+): string {
+  // A share code holds its own frame.
+  if (isShareCode(scenario.scenarioId)) return scenarioHash({ ...scenario, at: tryAt });
+  if (isTalkId(scenario.scenarioId)) return scenarioHash({ ...scenario, at: frame });
+  return `${articleOf(scenario)}#${tryAt ?? frame}`;
 }
 
 /** Copies a link to a comparison, which carries the user's runs and lessons in it. */
