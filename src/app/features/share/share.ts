@@ -1,15 +1,17 @@
+import { isTalkId } from '#content/talks/ids';
+import type { FrameIndex } from '#core/ids';
 import { translated } from '#i18n/texts';
-import { upgradeScenarioId } from '#migrations/renamed';
 import { isShareCode } from '#input/share-code';
 import { tryLabelAt } from '#input/try-position';
 import { isOwnLessonId } from '#lessons/user-lesson';
 import type { RunContext } from '../../run/context';
 import type { UiContext } from '../../ui/context';
-import { formatContentRoute, type ContentRoute } from '../../ui/routes/content-route';
+import type { ContentRoute } from '../../ui/routes/content-route';
 import { scenarioHash, withDisplay } from '../../ui/routes/route';
 import { downloadLesson } from '../editor/download';
 import { editing } from '../editor/editing.svelte';
 import { articleOf } from './article-link';
+import { portableComparison } from './portable-comparison';
 import t from '#texts/share';
 import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 
@@ -47,17 +49,28 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
       return;
     }
     const tryAt = tryIt === null ? null : tryLabelAt(tryIt, frame);
-    // A share code holds its own frame.
-    const link = isShareCode(id)
-      ? scenarioHash({ modelId, scenarioId: id, at: tryAt })
-      : `${articleOf({ modelId, scenarioId: id })}#${tryAt ?? frame}`;
-    const { copyLink } = await translated(import('./copy-link'));
-    await copyLink(context, ui, {
-      link: withDisplay(link, diagram.display),
-      canEmbed: true,
-      opensAtStart,
-    });
+    const linkTo = (scenarioId: string): string =>
+      withDisplay(linkOf({ modelId, scenarioId }, tryAt, frame), diagram.display);
+    const noted =
+      isOwn(run) || !isShareCode(id)
+        ? { id }
+        : await session.request({ type: 'portableId', ...shared, withNotes: true });
+    const { copyLink, offerNotes } = await translated(import('./copy-link'));
+    if (noted.id === id)
+      await copyLink(context, ui, { link: linkTo(id), canEmbed: true, opensAtStart });
+    else offerNotes(ui, linkTo(id), noted.id === null ? null : linkTo(noted.id));
   });
+}
+
+function linkOf(
+  scenario: { modelId: string; scenarioId: string },
+  tryAt: string | null,
+  frame: FrameIndex,
+): string {
+  // A share code holds its own frame.
+  if (isShareCode(scenario.scenarioId)) return scenarioHash({ ...scenario, at: tryAt });
+  if (isTalkId(scenario.scenarioId)) return scenarioHash({ ...scenario, at: frame });
+  return `${articleOf(scenario)}#${tryAt ?? frame}`;
 }
 
 /** Copies a link to a comparison, which carries the user's runs and lessons in it. */
@@ -68,20 +81,9 @@ export async function shareComparison(
 ): Promise<void> {
   const { session, notify } = context;
   const isShared = await session.attempt(async () => {
-    const parts = await Promise.all(
-      (route.id ?? '').split('~').map(async (id) => {
-        if (route.page !== 'compare' || id.includes('=')) return id;
-        const portable = await session.request({
-          type: 'portableId',
-          id: upgradeScenarioId(id),
-          frame: null,
-        });
-        return portable.id;
-      }),
-    );
-    if (parts.includes(null)) notify(t().comparisonTooLarge);
+    const link = await portableComparison(session, route);
+    if (link === null) notify(t().comparisonTooLarge);
     else {
-      const link = formatContentRoute({ ...route, id: parts.join('~') });
       const { copyLink } = await translated(import('./copy-link'));
       await copyLink(context, ui, { link, canEmbed: false });
     }
