@@ -22,7 +22,7 @@ function partsOf(page: Page) {
 test('a comparison is exported from the page', async ({ simulator, page, browserName }) => {
   test.skip(browserName !== 'chromium', 'other encoders are slow');
   await simulator.open('#/versus/retry');
-  await page.getByRole('button', { name: 'Export video' }).click();
+  await page.getByRole('button', { name: 'Export…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Size').selectOption('360');
   await dialog.getByLabel('First step').selectOption('9');

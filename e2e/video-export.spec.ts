@@ -213,7 +213,7 @@ test('a browser without an encoder says so, and makes a GIF of a comparison', as
     Reflect.deleteProperty(globalThis, 'VideoEncoder');
   });
   await simulator.open('#/versus/retry');
-  await page.getByRole('button', { name: 'Export video' }).click();
+  await page.getByRole('button', { name: 'Export…' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('radio', { name: 'WebM' })).toBeDisabled();
   await expect(dialog.getByTestId('export-plan')).toContainText('cannot encode video');

@@ -28,7 +28,8 @@ function newPage(): object {
   let position = 0;
   const recording = {
     catalogue: () => ({ chapters: [{ scenarios: [{ id: 'session-timeout-versus-lag-time' }] }] }),
-    open: (id: string) => ({ ...SCRIPT, scenario: { ...SCRIPT.scenario, id } }),
+    open: (id: string) => ({ ...SCRIPT, scenario: { ...SCRIPT.scenario, id }, warnings: [] }),
+    answerFrame: () => 5,
     showStage: (view: { position: number }) => ({ position } = view),
     show,
   };
@@ -76,7 +77,7 @@ test.each([
     if (position > 1) stop.abort(new Error('stopped'));
   });
   const options = optionsOf(['session-timeout-versus-lag-time', '--out', root]);
-  const names = { subjects: ['session-timeout-versus-lag-time'], playlist: null };
+  const names = { subjects: ['session-timeout-versus-lag-time'] };
   await expect(recordScenarios(site, options, names, stop.signal)).rejects.toThrow(message);
   expect(writer.frame).toHaveBeenCalled();
   expect(writer.stop).not.toHaveBeenCalled();

@@ -5,7 +5,7 @@ import type { FrameIndex } from '#core/ids';
 import type { ComparisonCue, Cue, QuestionCue, StepCue, TryCue } from '#cues/cue';
 import { movesOf as movesOfCue } from '#cues/scene';
 import { figureWording } from '#present/figure-wording';
-import t from '#texts/video-captions';
+import t from '#texts/present';
 import type { FrameData, FrameSentence } from '#worker/protocol/index';
 import { captionOf, isLesson } from './exported-cues';
 import { videoMs } from './layout/frames';
@@ -69,7 +69,7 @@ async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
   });
   const preludes = legs.slice(0, -1).map(({ frame: end, leastMs }, at): Prelude => {
     const name = run.steps.find((step) => step.frame === end)?.name ?? '';
-    return { words: textCaption(name, t().fastForward), motion: motions[at] ?? [], leastMs };
+    return { words: textCaption(name, t().fastForwarding), motion: motions[at] ?? [], leastMs };
   });
   const step = cue.kind === 'step' ? run.steps.find((each) => each.frame === frame) : undefined;
   const eventAt = step?.eventAt ?? (step === undefined && cue.kind === 'step' ? 0 : frame);

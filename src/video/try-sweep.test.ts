@@ -18,13 +18,12 @@ async function opened(at: string) {
 
 test('a sweep shows every value, and its chapters and captions follow the regions @full', async () => {
   const { session, run } = await opened('try');
-  const { script, stills } = await sweepOf(session, run);
+  const { script, sceneAt } = await sweepOf(session, run);
   const shots = shotsOf(script, 1);
-  const values = stillsOf(shots, 10).map(
-    ({ shown }) => stills[shown.position]?.charted.tryIt.value,
-  );
+  const stills = await Promise.all(stillsOf(shots, 10).map(({ shown }) => sceneAt(shown)));
+  const values = stills.map(({ charted }) => charted?.tryIt.value);
   expect([...new Set(values)]).toEqual(tryItOf(run)?.slider.values);
-  expect([0, -1].map((at) => stills.at(at)?.moment.frame.view.partition.isr)).toEqual([
+  expect([0, -1].map((at) => stills.at(at)?.moment?.frame.view.partition.isr)).toEqual([
     [1, 2, 3],
     [1, 2],
   ]);
@@ -32,7 +31,7 @@ test('a sweep shows every value, and its chapters and captions follow the region
     'Stays in the ISR (1 s to 10 s)',
     'Removed from the ISR (11 s to 28 s)',
   ]);
-  expect(cuesOf(script, shots)[3]?.text).toMatch(/^The wait ends after 10/);
+  expect(cuesOf(shots)[3]?.text).toMatch(/^The wait ends after 10/);
   expect(transcriptOf(script, shots)).toContain('- 4 s: The producer waits 4 s');
   // The sweep opened and closed the page's own position too.
   expect(await session.frameAt(0)).not.toBeNull();
@@ -42,7 +41,7 @@ test('a sweep shows every value, and its chapters and captions follow the region
 test('a sweep keeps the switch as it is, and can be cancelled', async () => {
   const { session, run } = await opened('try-4000-20000');
   const { script } = await sweepOf(session, run);
-  expect(script.frames[14]?.headline).toContain('The producer waits 15 s');
+  expect(script.parts.flatMap(({ events }) => events)[14]?.sentence).toContain('The producer waits 15 s');
   const stop = new AbortController();
   const sweeping = sweepOf(session, run, stop.signal);
   stop.abort();

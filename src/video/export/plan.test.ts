@@ -18,7 +18,7 @@ test('speed makes it shorter, size and rate make it larger', () => {
 });
 
 test('a clip whose last step comes before its first is rejected with advice', () => {
-  const [, first, last] = SCRIPT.steps.map(({ label }) => label);
+  const [first, last] = ['crash', 'answer'];
   expect(planOf(SCRIPT, { from: first, to: last }, USUAL).problem).toBeNull();
   expect(planOf(SCRIPT, { from: last, to: first }, USUAL).problem).toContain('a later one');
 });
@@ -28,6 +28,13 @@ test('an export that would not fit in memory is rejected with advice', () => {
   expect(slow.ms).toBeGreaterThan(60_000);
   expect(slow.problem).toContain('a higher speed');
   expect(planOf(SCRIPT, WHOLE, { ...USUAL, format: 'gif', pace: 4 }).problem).toBeNull();
+});
+
+test('a target length replaces the speed, and one that cannot be met names the nearest', () => {
+  expect(planOf(SCRIPT, WHOLE, { ...USUAL, pace: 4 }, 50)).toMatchObject({ ms: expect.closeTo(50_000) as number, missed: '' });
+  const { ms, missed, problem } = planOf(SCRIPT, WHOLE, USUAL, 5);
+  expect(missed).toMatch(new RegExp(`5 s cannot be met.* ${Math.ceil(ms / 1_000)} s`));
+  expect(problem).toBeNull();
 });
 
 test('sizes and lengths in words', () => {

@@ -3,12 +3,11 @@ import { chapterListOf, chaptersOf, cuesOf, vttOf } from './captions';
 import { asMarkdown } from './file-text';
 import { shotsOf } from './pacing';
 import { beginningOf, videoMs, stillsOf } from './frames';
-import { letterOf } from './script';
-import { SCRIPT } from './testing/script';
+import { FRAMES, SCRIPT } from './testing/script';
 import { clock, transcriptOf } from './transcript';
 
 const shots = shotsOf(SCRIPT, 1);
-const cues = cuesOf(SCRIPT, shots);
+const cues = cuesOf(shots);
 
 test('each cue stands exactly while its text is in the picture', () => {
   const fps = 100;
@@ -36,7 +35,7 @@ test('cues follow each other, each long enough to read', () => {
 
 test('chapters match the steps and leave no gap', () => {
   const chapters = chaptersOf(shots);
-  expect(chapters.map(({ text }) => text)).toEqual(['start', 'crash', 'answer']);
+  expect(chapters.map(({ text }) => text)).toEqual(['start', 'crash', 'answer', 'End']);
   expect(chapters.map(({ fromMs }) => fromMs)).toEqual([
     0,
     ...chapters.slice(0, -1).map(({ toMs }) => toMs),
@@ -75,17 +74,13 @@ test('the transcript of a shortened video covers only what it shows', () => {
   for (let count = 1; count <= shots.length; count += 1) {
     const cut = shots.slice(0, count);
     const text = transcriptOf(SCRIPT, cut);
-    for (const { text: narration } of SCRIPT.steps) {
-      if (narration === null) continue;
-      const shown = cut.some(({ words }) => words.kind === 'text' && words.text === narration);
+    for (const { words } of SCRIPT.parts) {
+      const narration = words.kind === 'text' ? words.text : 'Does it count?';
+      const shown = cut.some((shot) => shot.words === words);
       expect(text.includes(asMarkdown(narration)), `${count} shots: ${narration}`).toBe(shown);
     }
-    for (const { ask, askedAt, right } of SCRIPT.questions) {
-      const asked = cut.some(({ words }) => words.kind === 'question' && words.at === askedAt);
-      expect(text.includes(ask), `${count} shots`).toBe(asked);
-      const answered = cut.some(({ words }) => words.kind === 'text' && words.letter !== null);
-      expect(text.includes(`**Answer ${letterOf(right)}:**`), `${count} shots`).toBe(answered);
-    }
+    const answered = cut.some(({ words }) => words.kind === 'text' && words.letter && !words.isName);
+    expect(text.includes('**Answer B:**'), `${count} shots`).toBe(answered);
   }
 });
 
@@ -93,7 +88,7 @@ test('the transcript of a shortened video has its steps and frames', () => {
   const [, crash] = chaptersOf(shots);
   const cut = beginningOf(shots, (crash?.toMs ?? 0) - 100);
   const text = transcriptOf(SCRIPT, cut);
-  const quoted = SCRIPT.frames.filter(({ sentence }) => text.includes(sentence));
+  const quoted = FRAMES.filter(({ sentence }) => text.includes(sentence));
   expect(quoted.map(({ index }) => index)).toEqual([0, 1, 2, 3]);
   expect(text).not.toContain('**Answer');
   expect(text.match(/^## \w+/gm)).toEqual(['## start', '## crash']);
@@ -101,8 +96,8 @@ test('the transcript of a shortened video has its steps and frames', () => {
 
 test('the transcript has every sentence, the questions with their answers, and the step times', () => {
   const text = transcriptOf(SCRIPT, shots);
-  for (const { sentence } of SCRIPT.frames) expect(text.split(sentence)).toHaveLength(2);
-  const order = ['## start (0:00)', '## answer (', '**Question.**', '**Answer B:** yes', '## End'];
+  for (const { sentence } of FRAMES) expect(text.split(sentence)).toHaveLength(2);
+  const order = ['## start (0:00)', '**Question.**', '## answer (', '**Answer B:** yes', '## End'];
   expect(order.map((part) => text.indexOf(part))).toEqual(
     order.map((part) => text.indexOf(part)).toSorted((one, other) => one - other),
   );

@@ -1,42 +1,24 @@
 import { expect, test } from 'vitest';
-import { closingCard, playlistCard } from './cards';
+import { linesOf, textSlide } from '#lessons/slide';
+import { cardOf, closingCard, titleCard } from './cards';
 import { SCRIPT } from './testing/script';
 
-test.each(['http://127.0.0.1:4173/', 'http://localhost/', 'http://[::1]/', 'file:///site/'])(
-  'a slide does not link to %s',
-  (url) => {
-    const slide = { slide: 'summary', heading: 'Next', text: '', note: '' } as const;
-    expect(playlistCard({ ...slide, link: '#/drills' }, url).slide).toEqual(slide);
-    expect(playlistCard({ ...slide, link: url }, 'https://example.org/').slide).toEqual(slide);
-  },
-);
+const closing = textSlide('summary', 'Takeaway', ['Use acks=all.']);
+const link = 'https://example.org/kafka/learn/a/';
 
 test('the closing card has the takeaway and a link, which is not read aloud', () => {
-  const link = 'https://example.org/kafka/learn/a/';
-  expect(closingCard({ ...SCRIPT, takeaway: 'Use acks=all.', link })).toMatchObject({
-    slide: { text: 'Use acks=all.', link: 'https://example.org/kafka/learn/a/' },
-    text: 'Takeaway. Use acks=all.',
-  });
+  const card = closingCard({ ...SCRIPT, closing, link });
+  expect(card?.slide.blocks.at(-1)).toEqual({ of: 'link', href: link });
+  expect(card?.text).toBe('Takeaway. Use acks=all.');
 });
 
 test('without a link, the closing card names no path either', () => {
-  const { slide } = closingCard({ ...SCRIPT, takeaway: 'Use acks=all.', path: 'learn/a/' });
-  expect(slide).toEqual({ slide: 'section', heading: 'Takeaway', text: 'Use acks=all.', note: '' });
+  expect(closingCard({ ...SCRIPT, closing, path: 'learn/a/' })?.slide.blocks).toEqual(closing.blocks);
 });
 
-test('a slide’s route becomes a link only on a public site', () => {
-  const slide = {
-    slide: 'summary',
-    heading: 'Next',
-    text: '',
-    note: 'Private',
-    link: '#/drills',
-  } as const;
-  expect(playlistCard(slide, 'https://example.org/').slide.link).toBe(
-    'https://example.org/#/drills',
-  );
-  const local = playlistCard(slide, null);
-  expect(local.slide.link).toBeUndefined();
-  expect(local.slide.text).toBe(slide.text);
-  expect(local.text).toBe('Next.');
+test('a document that begins and ends with a slide gets no other card, unless it is for a link', () => {
+  const parts = SCRIPT.parts.map((part) => ({ ...part, words: cardOf(closing) }));
+  expect(linesOf(titleCard(SCRIPT)?.slide.blocks ?? [])).toEqual([SCRIPT.scenario.summary]);
+  expect([titleCard({ ...SCRIPT, parts }), closingCard({ ...SCRIPT, parts })]).toEqual([null, null]);
+  expect(closingCard({ ...SCRIPT, parts, link })).not.toBeNull();
 });

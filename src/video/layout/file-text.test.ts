@@ -40,18 +40,20 @@ test('no text of a lesson brings markup or control characters into the transcrip
     ...SCRIPT,
     scenario: { ...SCRIPT.scenario, title: text, summary: text },
     modelTitle: text,
-    frames: SCRIPT.frames.map((frame) => ({ ...frame, sentence: text })),
-    steps: SCRIPT.steps.map((step) => ({ ...step, name: `${step.name} ${text}`, text })),
-    questions: SCRIPT.questions.map((question) => ({
-      ...question,
-      ask: text,
-      choices: question.choices.map((choice) => ({ ...choice, label: text })),
+    parts: SCRIPT.parts.map(({ words, ...part }) => ({
+      ...part,
+      name: `${part.name} ${text}`,
+      events: part.events.map((frame) => ({ ...frame, sentence: text })),
+      words:
+        words.kind === 'question'
+          ? { ...words, question: { ...words.question, ask: text, choices: words.question.choices.map((choice) => ({ ...choice, label: text })) } }
+          : { ...words, text },
     })),
   };
   const tagsOf = (one: VideoScript) => html(transcriptOf(one, shotsOf(one, 1))).match(/<\w+/g);
   expect(tagsOf(script)).toEqual(tagsOf(SCRIPT));
   const shots = shotsOf(script, 1);
-  const tracks = [cuesOf(script, shots), chaptersOf(shots)].map(vttOf);
+  const tracks = [cuesOf(shots), chaptersOf(shots)].map(vttOf);
   for (const file of [transcriptOf(script, shots), ...tracks]) {
     expect(file).toContain('&lt;u&gt;a&lt;/u&gt;');
     expect(file.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202e<]/u);

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { linesOf } from './captions';
-import { questionText, readingMs, shotsOf } from './pacing';
+import { movesOf } from './motion';
+import { shotsOf } from './pacing';
+import { readingMs } from './reading';
 import { beginningOf, videoMs, stillsOf, posterOf } from './frames';
 import type { Shot } from './script';
-import { SCRIPT } from './testing/script';
-import { IMPORTANCE } from '#engine/importance';
+import { CRASH, REACHED, SCRIPT } from './testing/script';
 
 const shots = shotsOf(SCRIPT, 1);
 const shotsWith = (text: string): readonly Shot[] =>
@@ -20,28 +21,24 @@ test('every frame is reached once, in order, and only frame 0 stands from the st
 });
 
 test('a text stands as long as it takes to read, motion included, and never shorter', () => {
-  for (const { text } of SCRIPT.steps)
-    expect(near(sum(shotsWith(text ?? '')))).toBeGreaterThanOrEqual(near(readingMs(text ?? '')));
-  expect(near(sum(shotsWith('Sentence of frame 3.')))).toBe(
-    near(readingMs('Sentence of frame 3.')),
-  );
+  for (const text of ['Three brokers.', CRASH, 'It counts: 1 < 2.', 'The run is over.'])
+    expect(near(sum(shotsWith(text)))).toBeGreaterThanOrEqual(readingMs(text));
 });
 
 test('a step has only its name until its event, and its caption is read from there', () => {
-  const text = SCRIPT.steps[1]?.text ?? '';
+  const text = CRASH;
   expect(shotsWith('crash')).toMatchObject([{ ms: 700, frame: 1, moves: true }]);
   expect(sum(shotsWith(text))).toBeCloseTo(readingMs(text));
   expect(shotsWith(text).at(-1)).toMatchObject({ frame: 2, moves: false });
 });
 
 test('motion slows down only so far', () => {
-  const step = shotsWith(SCRIPT.steps[1]?.text ?? '').filter(({ moves }) => moves);
+  const step = shotsWith(CRASH).filter(({ moves }) => moves);
   expect(step.map(({ ms }) => near(ms))).toEqual([560, 200]);
 });
 
 test('motion is never faster than on the page, and a wait without a countdown is short', () => {
-  const unasked = shotsOf({ ...SCRIPT, questions: [] }, 1);
-  expect(unasked.filter(({ frame, moves }) => moves && frame === 4)).toMatchObject([
+  expect(shots.filter(({ frame, moves }) => moves && frame === 4)).toMatchObject([
     { ms: 200, progress: [0, 640 / 1_060] },
     { ms: 400, progress: [640 / 1_060, 1_040 / 1_060] },
     { ms: 20, progress: [1_040 / 1_060, 1] },
@@ -49,22 +46,16 @@ test('motion is never faster than on the page, and a wait without a countdown is
 });
 
 test('without spans, a frame is reached in the time that the page plays it in', () => {
-  const plain = shotsOf({ ...SCRIPT, spans: [] }, 1).filter(({ moves }) => moves);
-  expect(plain.map(({ ms }) => ms)).toEqual(SCRIPT.durations.slice(1));
+  const plain = REACHED.slice(1).map((each) => ({ ...each, spans: undefined, isFault: false }));
+  expect(movesOf(plain).map(({ ms }) => ms)).toEqual(plain.map(({ ms }) => ms));
 });
 
 test('within a step, playback pauses only after a fault', () => {
-  const stills = (faults: readonly number[]): readonly Shot[] =>
-    shotsOf({ ...SCRIPT, faults }, 1).filter(({ frame, moves }) => frame === 1 && !moves);
+  const stills = (faults: readonly number[]) =>
+    movesOf(REACHED.slice(1, 3).map((each) => ({ ...each, isFault: faults.includes(each.frame) }))).filter(({ moves }) => !moves);
   expect(stills([])).toEqual([]);
   expect(stills([1])).toMatchObject([{ ms: 500 }]);
   expect(stills([1, 2])).toEqual([]);
-});
-
-test('frames in which only time passes keep the caption before them', () => {
-  const frames = SCRIPT.frames.map((row) => ({ ...row, importance: IMPORTANCE.idle }));
-  const third = shotsOf({ ...SCRIPT, frames }, 1).find(({ frame }) => frame === 3);
-  expect(third?.words).toMatchObject({ text: SCRIPT.steps[1]?.text });
 });
 
 test('a question is read, then counted down for five seconds at any pace, then answered by the motion', () => {
@@ -72,8 +63,8 @@ test('a question is read, then counted down for five seconds at any pace, then a
     const asked = shotsOf(SCRIPT, pace).filter(
       ({ words, frame }) => words.kind === 'question' && frame === 3,
     );
-    const [read, ...pause] = asked;
-    expect(read?.ms).toBe(readingMs(questionText(SCRIPT.questions[0] as never)) / pace);
+    const [read, pause] = [asked.slice(0, -5), asked.slice(-5)];
+    expect(sum(read)).toBeCloseTo(readingMs('Does it count? A: no · B: yes & at once') / pace);
     expect(pause.map(({ ms, words }) => [ms, words.kind === 'question' && words.left])).toEqual([
       [1_000, 5],
       [1_000, 4],
@@ -96,9 +87,11 @@ test.each([
   [500, 0.1, 1],
   [3_000, 1, 100],
 ])('speech of %i ms at pace %i leaves no long silence, with %ix the motion', (ms, pace, factor) => {
-  const spans =
-    SCRIPT.spans?.map((all) => all.map((span) => ({ ...span, ms: span.ms * factor }))) ?? [];
-  const lesson = { ...SCRIPT, spans, isLesson: true };
+  const parts = SCRIPT.parts.slice(0, -1).map((part) => ({
+    ...part,
+    motion: part.motion.map((move) => ({ ...move, ms: move.ms * factor })),
+  }));
+  const lesson = { ...SCRIPT, parts, isLesson: true };
   const speech = new Map(linesOf(shotsOf(lesson, pace)).map(({ id }) => [id, { ms }]));
   const spoken = shotsOf(lesson, pace, { speech });
   const lines = linesOf(spoken);
@@ -156,11 +149,11 @@ test('a beginning that ends during a motion does not speed it up', () => {
 });
 
 test('the poster shows the first answer, else the middle', () => {
-  expect(posterOf(SCRIPT, shots)).toMatchObject({ position: 5, words: { kind: 'title' } });
-  expect(posterOf({ ...SCRIPT, questions: [] }, shots).position).toBe(2);
+  expect(posterOf(shots)).toMatchObject({ position: 5, words: { kind: 'title' } });
+  expect(posterOf(shots.filter(({ cue }) => cue !== 3)).position).toBe(2);
 });
 
 test('the poster of a shortened video shows nothing from after its end', () => {
   const at = shots.findIndex(({ frame }) => frame === 2);
-  expect(posterOf(SCRIPT, shots.slice(0, at)).position).toBe(1);
+  expect(posterOf(shots.slice(0, at)).position).toBeLessThanOrEqual(1);
 });

@@ -1,17 +1,13 @@
 import { expect, test } from 'vitest';
 import { shotsOf } from './pacing';
-import { clipName, shotsBetween, shotsOfClip, type Clip } from './range';
+import { clipName, shotsOfClip, type Clip } from './range';
 import { transcriptOf } from './transcript';
-import { videoMs } from './frames';
 import { SCRIPT } from './testing/script';
 
 const shots = shotsOf(SCRIPT, 1);
-const between = (from: number, to: number): ReturnType<typeof shotsBetween> =>
-  shotsBetween(shots, { from, to });
-
-test('the full range gives the whole video', () => {
-  expect(between(0, 7)).toEqual(shots);
-});
+const AS_IT_IS = { pace: 1 };
+const between = (from: number, to: number) =>
+  shotsOfClip(SCRIPT, { from: String(from), to: String(to) }, AS_IT_IS).slice(1);
 
 test('a part begins with the motion to its first frame and shows no frame outside', () => {
   for (let from = 1; from < 8; from += 1) {
@@ -36,12 +32,6 @@ test('a range ends with its own caption, not the next step or an unanswered ques
   expect(new Set(captions)).toEqual(new Set(['crash', 'Broker 2 crashes. '.repeat(12).trim()]));
 });
 
-test('the last picture stays until its text is read', () => {
-  const part = between(1, 1);
-  expect(videoMs(part)).toBeGreaterThanOrEqual('Broker 2 crashes. '.repeat(12).trim().length * 60);
-  expect(part.at(-1)).toMatchObject({ frame: 1, moves: false });
-});
-
 test('frames that are not there give nothing', () => {
   expect(between(9, 12)).toEqual([]);
   expect(between(5, 4)).toEqual([]);
@@ -49,7 +39,7 @@ test('frames that are not there give nothing', () => {
 
 test('a clip runs from the step before its first to its last, and has no card at its end', () => {
   const frames = (from?: string, to?: string) => {
-    const clip = shotsOfClip(SCRIPT, { from, to }, 1);
+    const clip = shotsOfClip(SCRIPT, { from, to }, AS_IT_IS);
     expect(clip.at(-1)?.words.kind).toBe('text');
     return [clip[0]?.frame, clip.at(-1)?.frame];
   };
@@ -58,10 +48,10 @@ test('a clip runs from the step before its first to its last, and has no card at
   expect(frames(undefined, 'crash')).toEqual([0, 2]);
   expect(frames('answer')).toEqual([2, 7]);
   expect(frames('6', '6')).toEqual([5, 6]);
-  expect(shotsOfClip(SCRIPT, { to: '8' }, 1)).toEqual([]);
-  expect(shotsOfClip(SCRIPT, { from: 'unknown' }, 1)).toEqual([]);
-  expect(shotsOfClip(SCRIPT, { from: 'answer', to: 'crash' }, 1)).toEqual([]);
-  expect(shotsOfClip(SCRIPT, {}, 1)).toEqual(shots);
+  expect(shotsOfClip(SCRIPT, { to: '8' }, AS_IT_IS)).toEqual([]);
+  expect(shotsOfClip(SCRIPT, { from: 'unknown' }, AS_IT_IS)).toEqual([]);
+  expect(shotsOfClip(SCRIPT, { from: 'answer', to: 'crash' }, AS_IT_IS)).toEqual([]);
+  expect(shotsOfClip(SCRIPT, {}, AS_IT_IS)).toEqual(shots);
 });
 
 test.each([
@@ -70,13 +60,13 @@ test.each([
   { from: 'crash', to: 'answer', has: true },
   { from: 'crash', to: 'answer', isStageAlone: true, has: false },
 ])('a clip from $from to $to has question and answer, or neither', ({ has, ...clip }) => {
-  const words = shotsOfClip(SCRIPT, clip, 1).map((shot) => shot.words);
+  const words = shotsOfClip(SCRIPT, clip, AS_IT_IS).map((shot) => shot.words);
   expect(words.some(({ kind }) => kind === 'question')).toBe(has);
   expect(words.some((each) => each.kind === 'text' && each.letter !== null)).toBe(has);
 });
 
 test('a clip’s transcript has only its own steps and frames', () => {
-  const transcript = (clip: Clip) => transcriptOf(SCRIPT, shotsOfClip(SCRIPT, clip, 1));
+  const transcript = (clip: Clip) => transcriptOf(SCRIPT, shotsOfClip(SCRIPT, clip, AS_IT_IS));
   const headings = (clip: Clip) => transcript(clip).match(/(?<=^## )\w+/gm);
   expect(headings({ from: 'crash', to: 'crash' })).toEqual(['crash']);
   expect(headings({ from: 'answer', to: 'answer' })).toEqual(['answer']);

@@ -28,7 +28,7 @@ afterEach(() => {
 });
 
 /** Writes a video whose packets end in `mark`. */
-async function writePart(id: string, mark: number, section: string | null) {
+async function writePart(id: string, mark: number) {
   const target = new media.BufferTarget();
   const output = new media.Output({ format: new media.WebMOutputFormat(), target });
   const source = new media.EncodedVideoPacketSource('vp9');
@@ -48,13 +48,12 @@ async function writePart(id: string, mark: number, section: string | null) {
     file: join(folder, `${id}.webm`),
     script,
     shots,
-    section,
     ms: (FRAMES * 1_000) / FPS,
   };
 }
 
 async function joinTwo(onFrame: (copied: number) => void = () => undefined) {
-  const parts = [await writePart('one', 1, null), await writePart('two', 2, 'Faults')];
+  const parts = [await writePart('one', 1), await writePart('two', 2)];
   const files = parts.map(({ file }) => file);
   await writeWhole(join(folder, 'all.webm'), (sink) =>
     joinVideos(files, { format: 'webm', fps: FPS }, sink, onFrame),
@@ -84,9 +83,9 @@ test('its chapters, captions and transcript count from its start', async () => {
   const companions = { ...texts, poster: Buffer.of(), thumbnail: Buffer.of() };
   publish(optionsOf(['--out', folder]), { id: 'all', title: '', summary: '' }, companions);
   expect(JSON.parse(read('films.json'))).toMatchObject([
-    { chapters: [{ label: '1 one' }, { label: 'Faults: 2 two' }] },
+    { chapters: [{ label: '1 one' }, { label: '2 two' }] },
   ]);
-  expect(read('all.chapters.vtt')).toContain('00:00:04.333 --> 00:00:08.667\nFaults: 2 two');
+  expect(read('all.chapters.vtt')).toContain('00:00:04.333 --> 00:00:08.667\n2 two');
   expect(read('all.vtt')).toContain(
     '00:00:03.000 --> 00:00:04.333\nThree brokers.\n\n00:00:04.333 --> 00:00:07.333\ntwo. What a video does.',
   );

@@ -10,8 +10,8 @@ test('--course selects the lessons of both parts in order', () => {
 });
 
 test.each([
-  [['--join'], 'needs --course or one playlist'],
-  [['--join', 'one.json', 'two.json'], 'needs --course or one playlist'],
+  [['--join'], 'needs --course or one talk'],
+  [['--join', 'one.json', 'two.json'], 'needs --course or one talk'],
   [['--join', 'talk.json', '--check'], 'cannot be combined'],
   [['--join', '--course', '--format', 'gif'], 'a GIF has no chapters'],
   [['--voice', 'espeak-ng'], 'needs {out}'],
@@ -20,6 +20,8 @@ test.each([
   [['--voice', 'say {out}', '--live', 'tour.mjs'], 'cannot be combined'],
   [['--audio', 'no-such-folder'], 'not a folder'],
   [['--vertical', '--size', '1280x720'], 'needs a portrait size'],
+  [['--length', '90', '--pace', '2'], 'choose one'],
+  [['--length', 'long'], 'a number from 1'],
   [['--link', 'my course'], 'a URL such as'],
 ])('%j is rejected', (args, message) => {
   expect(() => optionsOf(args)).toThrow(message);

@@ -1,17 +1,8 @@
-import type { StepInfo, QuestionInfo } from '#worker/protocol/index';
-import type { VideoScript } from '../script';
+import type { QuestionInfo } from '#worker/protocol/index';
 import { IMPORTANCE } from '#engine/importance';
-
-const step = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
-  label,
-  mark: 'append',
-  name: label,
-  commandNumber: frame,
-  firstFrame,
-  frame,
-  nowMs: frame * 100,
-  text,
-});
+import { videoMs } from '../frames';
+import { movesOf } from '../motion';
+import { textCaption, type Caption, type Part, type Span, type VideoScript } from '../script';
 
 const QUESTION: QuestionInfo = {
   commandNumber: 4,
@@ -28,9 +19,50 @@ const QUESTION: QuestionInfo = {
   corrects: null,
 };
 
+export const FRAMES = Array.from({ length: 8 }, (_, index) => ({
+  index,
+  commandNumber: index,
+  nowMs: index * 100,
+  kind: index === 7 ? ('ClockAdvanced' as const) : ('RecordsAppended' as const),
+  importance: index === 7 ? IMPORTANCE.idle : IMPORTANCE.write,
+  sentence: `Sentence of frame ${index}.`,
+  error: null,
+}));
+
+const SPANS: readonly (readonly Span[])[] = [
+  [],
+  [
+    { ms: 700, kind: 'travel', slowdownMax: 16 },
+    { ms: 140, kind: 'change', slowdownMax: 4 },
+  ],
+  [{ ms: 800, kind: 'pause', slowdownMax: 0 }],
+  [{ ms: 20, kind: 'pause', slowdownMax: 0 }],
+  [
+    { ms: 640, kind: 'wait', slowdownMax: 0 },
+    { ms: 400, kind: 'countdown', slowdownMax: 4 },
+    { ms: 20, kind: 'pause', slowdownMax: 0 },
+  ],
+  [
+    { ms: 1_400, kind: 'travel', slowdownMax: 16 },
+    { ms: 140, kind: 'change', slowdownMax: 4 },
+  ],
+  [{ ms: 140, kind: 'change', slowdownMax: 4 }],
+  [{ ms: 20, kind: 'pause', slowdownMax: 0 }],
+];
+
+export const REACHED = SPANS.map((spans, frame) => ({ frame, spans, ms: videoMs(spans), isFault: frame === 2 }));
+
+export const CRASH = 'Broker 2 crashes. '.repeat(12).trim();
+
+function part(cue: number, label: string, from: number, frame: number, words: Caption): Part {
+  const motion = movesOf(REACHED.slice(from + 1, frame + 1));
+  const events = FRAMES.slice(frame === 0 ? 0 : from + 1, frame + 1);
+  return { cue, label, name: label, before: label, from, frame, eventAt: frame, follows: cue > 0, words, motion, events };
+}
+
 /**
- * A run of eight frames: a start, a step of frames 1 and 2 (a fault), a frame outside any step, a question that
- * frames 4 and 5 answer after 9 s of idle time, and two frames after the last step.
+ * A run of eight frames: a start, a step of frames 1 and 2 (a fault), a question at frame 3 that frames 4 and 5 answer
+ * after 9 s of idle time, and two frames after the last step.
  */
 export const SCRIPT: VideoScript = {
   scenario: {
@@ -40,41 +72,11 @@ export const SCRIPT: VideoScript = {
     summary: 'What a video does.',
   },
   modelTitle: 'Apache Kafka 4.4',
-  frames: Array.from({ length: 8 }, (_, index) => ({
-    index,
-    commandNumber: index,
-    nowMs: index * 100,
-    kind: index === 7 ? ('ClockAdvanced' as const) : ('RecordsAppended' as const),
-    importance: index === 7 ? IMPORTANCE.idle : IMPORTANCE.write,
-    sentence: `Sentence of frame ${index}.`,
-    error: null,
-  })),
-  durations: [0, 840, 800, 20, 1_060, 1_540, 140, 20],
-  spans: [
-    [],
-    [
-      { ms: 700, kind: 'travel', slowdownMax: 16 },
-      { ms: 140, kind: 'change', slowdownMax: 4 },
-    ],
-    [{ ms: 800, kind: 'pause', slowdownMax: 0 }],
-    [{ ms: 20, kind: 'pause', slowdownMax: 0 }],
-    [
-      { ms: 640, kind: 'wait', slowdownMax: 0 },
-      { ms: 400, kind: 'countdown', slowdownMax: 4 },
-      { ms: 20, kind: 'pause', slowdownMax: 0 },
-    ],
-    [
-      { ms: 1_400, kind: 'travel', slowdownMax: 16 },
-      { ms: 140, kind: 'change', slowdownMax: 4 },
-    ],
-    [{ ms: 140, kind: 'change', slowdownMax: 4 }],
-    [{ ms: 20, kind: 'pause', slowdownMax: 0 }],
+  parts: [
+    part(0, 'start', 0, 0, textCaption('Three brokers.')),
+    { ...part(1, 'crash', 0, 2, textCaption(CRASH)), eventAt: 1 },
+    part(2, 'answer', 2, 3, { kind: 'question', question: QUESTION, left: null }),
+    part(3, 'answer', 3, 5, { ...textCaption('It counts: 1 < 2.'), letter: 'B' }),
+    { ...part(4, '', 5, 7, textCaption('The run is over.')), name: 'End', eventAt: 0 },
   ],
-  steps: [
-    step('start', 0, 0, 'Three brokers.'),
-    { ...step('crash', 1, 2, 'Broker 2 crashes. '.repeat(12).trim()), eventAt: 1 },
-    step('answer', 4, 5, 'It counts: 1 < 2.'),
-  ],
-  questions: [QUESTION],
-  faults: [2],
 };
