@@ -15,12 +15,21 @@ export class FileError extends InputError {
     field: string,
     reason: string,
     readonly position: Position | null = null,
+    /** The further errors of the same file. */
+    readonly others: readonly FileError[] = [],
   ) {
     super(field, reason);
   }
 
-  /** The whole message for a person: the file, the position, the field and the cause. */
+  /** The whole message for a person: the file, the position, the field and the cause. Each further error has a line of its own. */
   sentence(fileName: string): string {
+    const others = this.others.map((other) =>
+      t().alsoAtLine(other.position?.line ?? 1, other.describeCause()),
+    );
+    return [this.firstSentence(fileName), ...others].join('\n');
+  }
+
+  private firstSentence(fileName: string): string {
     const cause = this.describeCause();
     if (this.position === null) return t().cannotOpen(fileName, cause);
     const { line, column } = this.position;

@@ -10,6 +10,8 @@ import { locate, readAs, type Source } from './read-file';
 export interface LessonFile {
   readonly lesson: Scenario;
   readonly isMarkdown: boolean;
+  /** Names what the file has and the lesson leaves out, such as another program's settings. It keeps nothing from working. */
+  readonly notice: string | null;
   lineOf(field: string): number | null;
   /** Adds the position in the file to an error about one of the lesson's fields. */
   locate(error: InputError): FileError;
@@ -22,14 +24,18 @@ export async function readLessonFile(source: Source): Promise<LessonFile> {
     return {
       lesson: readAs('lesson', source),
       isMarkdown: false,
+      notice: null,
       lineOf: (field) => positionOfField(text, field)?.line ?? null,
       locate: (error) => locate(error, text),
     };
   }
-  const { lesson, lines } = (await translated(import('./markdown/read'))).readMarkdown(source);
+  const { lesson, lines, notice } = (await translated(import('./markdown/read'))).readMarkdown(
+    source,
+  );
   return {
     lesson,
     isMarkdown: true,
+    notice,
     lineOf: (field) => lines.lineOf(field),
     locate: (error) => lines.locate(error),
   };

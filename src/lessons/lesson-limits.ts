@@ -2,6 +2,8 @@
 
 /** Characters of a lesson file, with its pictures and the lessons that it carries. */
 export const LESSON_BYTES_MAX = 8 * 1024 * 1024;
+/** Characters of a lesson in Markdown, without its pictures. */
+export const LESSON_MARKDOWN_MAX = 1024 * 1024;
 /** Lines of a lesson in Markdown. */
 export const LESSON_LINES_MAX = 20_000;
 /** Commands of a lesson, and items of a list of record values. */

@@ -1,5 +1,7 @@
 /** A translation is a document with only the words: headings with their labels, captions, questions and the blocks' sentences. */
 import * as v from 'valibot';
+import { documentLines } from '#files/markdown/document-lines';
+import { Findings } from '#files/markdown/findings';
 import { readChoices } from '#files/markdown/prediction';
 import { outlineOf, type Outline, type Section } from '#files/markdown/sections';
 import { errorAt, FieldLines } from '#files/markdown/source-lines';
@@ -27,7 +29,9 @@ export function translationOf(
   document: string,
   lesson: Scenario,
 ): { texts: ScenarioTexts; article: ArticleWords | undefined } {
-  const outline = outlineOf(document);
+  const findings = new Findings();
+  const outline = outlineOf(documentLines(document).lines, findings);
+  findings.throwErrors();
   const { modelId, start, steps } = lesson;
   const questions = new Map([
     [start.label, undefined],

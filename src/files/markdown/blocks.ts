@@ -1,157 +1,179 @@
 /**
- * Divides a document into its blocks. It goes line by line, because it accepts more than CommonMark does: what chat
- * programs and word processors make of a document must mean the same.
+ * Divides a document into its blocks, which marked finds. Each line is repaired first, because what chat programs and
+ * word processors make of a document must mean the same.
  */
-import { number } from '#i18n/format';
-import { LESSON_LINES_MAX } from '#lessons/lesson-limits';
-import t from '#texts/markdown-errors';
-import { errorAt, type Line } from './source-lines';
+import { Lexer, Tokenizer, type Links, type MarkedToken, type Tokens } from 'marked';
+import { LIST_DEPTH_MAX } from '#lessons/lesson-limits';
+import { FENCE, HEADING, indentOf, RULE, trimmed, type SourceLine } from './document-lines';
+import { directivesIn, isDeckKey, keysIn } from './foreign-keys';
+import type { Line } from './source-lines';
+import { splitVerbatim, type Verbatim } from './verbatim';
 
-export interface Fence {
-  readonly kind: 'fence';
-  readonly line: number;
-  /** What follows the opening backticks, such as `predict isr`. */
-  readonly info: string;
-  readonly lines: readonly Line[];
+interface Item {
+  readonly text: string;
+  readonly depth: number;
+  readonly number: number | null;
 }
 
+/** Texts are Markdown. A takeaway's `text` lacks the word that introduces it, and its `whole` has it. */
 export type Block =
-  | Fence
+  | Verbatim
   | ({ readonly kind: 'heading'; readonly depth: number } & Line)
-  | ({ readonly kind: 'paragraph' | 'takeaway' } & Line);
+  | ({ readonly kind: 'paragraph' | 'quote' } & Line)
+  | ({ readonly kind: 'takeaway'; readonly whole: string } & Line)
+  | { readonly kind: 'rule'; readonly line: number }
+  | { readonly kind: 'list'; readonly line: number; readonly items: readonly Item[] }
+  | { readonly kind: 'table'; readonly line: number; readonly rows: readonly string[][] };
 
-const FENCE = /^(`{3,}|~{3,}) ?([^`]*)$/;
-const HEADING = /^(#{2,6}(?!#)|#(?= |$))(.*)$/;
-/** A word processor turns `---` into a dash. */
-const RULE = /^(\\?-{3,}|[—–][—–-]*|\*{3,}|_{3,}|={3,})$/;
 const TAKEAWAY = /^([*_]{0,3})takeaway(?:(\1) ?[:：]| ?[:：](\1)?)/i;
 export const BULLET = /^\\?[-*+•\u25e6\u25aa–—](?: +|$)/;
-/** A line of the front matter, which no caption is likely to have. */
-const SETTING = /^(title: .*|(brokers|kafka|base|model|[a-z]+(\.[a-z]+)+) ?[:=] ?[\w./]*\w)$/;
+const ITEM = /^(?:([-*+•\u25e6\u25aa–—])|\d{1,9}[.)])(?: +|$)/;
+const QUOTE = /^(?:> *)+/;
+/** Word processors escape the mark of a takeaway's quotation. */
+const ESCAPED_QUOTE = /^\\(?=>[ *_]*takeaway)/i;
+const SPACED_RULE = /^([-*_] *){3,}$/;
+/** A bound on the indent bounds the nesting, and so the time that marked takes. */
+const INDENT_MAX = 4 * LIST_DEPTH_MAX;
+
+/** verbatim.ts has taken out the HTML and the fences, and indented text is no code. */
+class ProseTokenizer extends Tokenizer {
+  override html = () => undefined;
+  override fences = () => undefined;
+  override code = () => undefined;
+}
 
 /** Whether a line of a caption would be read as something else. */
 export function startsBlock(text: string): boolean {
-  return [FENCE, HEADING, RULE, TAKEAWAY, BULLET, SETTING, /^>/].some((start) => start.test(text));
+  const starts = [
+    FENCE,
+    HEADING,
+    RULE,
+    SPACED_RULE,
+    TAKEAWAY,
+    ITEM,
+    QUOTE,
+    ESCAPED_QUOTE,
+    /^(::|<<<|\[.*\]:)/,
+  ];
+  return starts.some((start) => start.test(text));
 }
 
-/** Throws FileError for a block that never ends, and for text that its author cannot mean as a caption. */
-export function blocksOf(document: string): { frontMatter: readonly Line[]; blocks: Block[] } {
-  const lines = insideChatFence(linesOf(document));
-  if (lines.length > LESSON_LINES_MAX)
-    throw errorAt(LESSON_LINES_MAX, t().tooManyLines(number(LESSON_LINES_MAX)));
-  const blocks: Block[] = [];
-  let frontMatter: readonly Line[] | null = null;
-  let isInParagraph = false;
-  for (let at = 0; at < lines.length; at += 1) {
-    const { line } = lines[at] ?? { line: 0 };
-    const text = trimmed(lines[at]);
-    const last = isInParagraph ? blocks.at(-1) : undefined;
-    isInParagraph = false;
-    const [, fence, info = ''] = FENCE.exec(text) ?? [];
-    const [, hashes, name = ''] = HEADING.exec(text) ?? [];
-    // Notion writes the page's title above everything else.
-    const isAtTop = blocks.length <= 1 && blocks.every(({ kind }) => kind === 'heading');
-    if (fence !== undefined) {
-      const end = endOfFence(lines, at, fence);
-      const inside = lines.slice(at + 1, end);
-      const tail = trimmed(lines[end]).replace(/(?<![`~])[`~]+$/, '');
-      if (tail !== '') inside.push({ text: tail, line: line + end - at });
-      blocks.push({ kind: 'fence', line, info: info.trim(), lines: inside });
-      at = end;
-    } else if (hashes !== undefined) {
-      blocks.push({ kind: 'heading', depth: hashes.length, line, text: withoutHashes(name) });
-    } else if (RULE.test(text) && isAtTop && frontMatter === null && hasSettings(lines, at)) {
-      const end = lines.findIndex((each, index) => index > at && endsFrontMatter(trimmed(each)));
-      if (end === -1 || FENCE.test(trimmed(lines[end]))) throw errorAt(line, t().openFrontMatter);
-      frontMatter = lines.slice(at + 1, end);
-      at = end;
-    } else if (RULE.test(text)) {
-      if (last?.kind === 'paragraph' && last.line === line - 1 && /^[-=]/.test(text))
-        blocks.splice(-1, 1, { ...last, kind: 'heading', depth: text.startsWith('=') ? 1 : 2 });
-    } else {
-      isInParagraph = addText(blocks, last, { text, line });
+/** `definitions` has the data URLs by their labels. Throws FileError for a block that never ends. */
+export function blocksOf(lines: readonly SourceLine[]) {
+  const { frontMatter, parts, prose } = splitVerbatim(lines);
+  const isDeck =
+    keysIn(frontMatter).some(({ text }) => isDeckKey(text)) ||
+    parts.some(
+      (part) =>
+        part.kind === 'slideSettings' ||
+        (part.kind === 'comment' && directivesIn(part.text)?.some(isDeckKey)),
+    );
+  const links: Links = Object.create(null) as Links;
+  const definitions = new Map<string, string>();
+  const found: Block[] = [];
+  const breaks = new Set(parts.filter((part) => 'lines' in part).map(({ line }) => line));
+  for (const passage of passagesOf(prose, breaks, isDeck)) {
+    let line = passage[0]?.line ?? 1;
+    const lexer = new Lexer({ gfm: true, tokenizer: new ProseTokenizer() });
+    for (const token of lexer.blockTokens(repaired(passage), []) as MarkedToken[]) {
+      if (token.type === 'def') {
+        // A picture is known by its label, so that a path and a reference name it alike.
+        const label = /\[(.*?)\]:/s.exec(token.raw)?.[1] ?? token.tag;
+        const isData = token.href.startsWith('data:');
+        if (isData && !definitions.has(label)) definitions.set(label, token.href);
+        links[token.tag] ??= { href: isData ? label : token.href };
+      } else add(found, blockOf(token, line));
+      line += token.raw.split('\n').length - 1;
     }
   }
-  checkComments(blocks);
-  return { frontMatter: frontMatter ?? [], blocks };
+  const blocks = [...found, ...parts].sort((one, other) => one.line - other.line);
+  return { frontMatter, blocks, isDeck, links, definitions };
 }
 
-/** GitHub hides a step in an HTML comment, so its author would not expect it to run. */
-function checkComments(blocks: readonly Block[]): void {
-  let openLine: number | null = null;
-  let hidesStep = false;
-  for (const block of blocks) {
-    if (block.kind === 'fence') hidesStep = openLine !== null;
-    else if (block.text.startsWith('<!--') && !block.text.includes('-->')) openLine = block.line;
-    else if (block.text.includes('-->')) {
-      if (openLine !== null && hidesStep) throw errorAt(openLine, t().htmlComment);
-      openLine = null;
+/** The lines in the pieces that are lexed apart. A fence, a rule and a takeaway end whatever is above them. */
+function passagesOf(lines: readonly Line[], breaks: ReadonlySet<number>, isDeck: boolean) {
+  const passages: Line[][] = [[]];
+  for (const [at, each] of lines.entries()) {
+    const text = trimmed(each).replace(ESCAPED_QUOTE, '');
+    const underlines = (isDeck ? /^=/ : /^[-=]/).test(text) && trimmed(lines[at - 1]) !== '';
+    const isRule = RULE.test(text) && !underlines;
+    const isTakeaway = TAKEAWAY.test(text.replace(QUOTE, ''));
+    if (isRule || isTakeaway || breaks.has(each.line)) passages.push([]);
+    passages.at(-1)?.push(isRule || isTakeaway ? { ...each, text: isRule ? '***' : text } : each);
+  }
+  return passages;
+}
+
+/** Only a list keeps its indents, and only one mark at the start of a line begins a block. */
+function repaired(lines: readonly Line[]): string {
+  let listIndent: number | null = null;
+  const texts = lines.map((line) => {
+    const text = trimmed(line);
+    if (text === '') return text;
+    const [marker, bullet] = SPACED_RULE.test(text) ? [] : (ITEM.exec(text) ?? []);
+    if (marker !== undefined) listIndent = Math.min(listIndent ?? Infinity, indentOf(line));
+    else if (indentOf(line) <= (listIndent ?? 0) || HEADING.test(text)) listIndent = null;
+    const indent = ' '.repeat(
+      Math.min(INDENT_MAX, indentOf(line) - (listIndent ?? indentOf(line))),
+    );
+    if (marker !== undefined) {
+      const start = bullet === undefined ? marker.trim() : /[-*+]/.test(bullet) ? bullet : '-';
+      return `${indent}${start} ${asText(text.slice(marker.length))}`;
     }
+    if (QUOTE.test(text))
+      return `${indent}> ${asText(text.replace(QUOTE, '').replace(BULLET, '• '))}`;
+    return indent + text.replace(/^#{2,6}(?=[^# ])/, '$& ');
+  });
+  return texts.join('\n');
+}
+
+function asText(text: string): string {
+  return text.replace(/^(?=>|[-*+](?: |$))|(?<=^\d{1,9})(?=[.)](?: |$))/, '\\');
+}
+
+function blockOf(token: MarkedToken, line: number): Block | null {
+  if (token.type === 'hr') return { kind: 'rule', line };
+  if (token.type === 'list') return { kind: 'list', line, items: itemsOf(token, 0) };
+  if (token.type === 'table') {
+    const rows = [token.header, ...token.rows].map((row) => row.map(({ text }) => text));
+    return { kind: 'table', line, rows };
   }
+  if (!('text' in token) || RULE.test(token.text)) return null;
+  // A rule below a paragraph of several lines is not meant to make a heading.
+  if (token.type === 'heading' && !token.text.includes('\n'))
+    return { kind: 'heading', line, depth: token.depth, text: token.text };
+  const isQuote = token.type === 'blockquote';
+  // GitHub's alerts begin with a mark such as [!NOTE].
+  const text = (isQuote ? token.text.replace(/^\[![A-Z]+\]/, '') : token.text)
+    .replace(/\n+/g, '\n')
+    .trim();
+  const [word, emphasis = '', before, after] = TAKEAWAY.exec(text) ?? [];
+  if (word === undefined) return { kind: isQuote ? 'quote' : 'paragraph', line, text };
+  // Emphasis that goes on past the word ends later in the text.
+  const opening = (before ?? after) === undefined ? emphasis : '';
+  return { kind: 'takeaway', line, text: opening + text.slice(word.length).trim(), whole: text };
 }
 
-/** Adds a line to the open paragraph or takeaway, or begins one. Returns whether the next line continues it. */
-function addText(blocks: Block[], open: Block | undefined, { text, line }: Line): boolean {
-  const bare = text.replace(/^(\\?> *)+/, '');
-  // A takeaway may begin below its word, and go on for as long as its quotation does.
-  if (bare === '') return open?.kind === 'takeaway' && (open.text === '' || text !== '');
-  if (SETTING.test(bare)) throw errorAt(line, t().settingInCaption);
-  const [word, emphasis = '', before, after] = TAKEAWAY.exec(bare) ?? [];
-  if (word !== undefined) {
-    // Emphasis that goes on past the word ends later in the text.
-    const opening = (before ?? after) === undefined ? emphasis : '';
-    blocks.push({ kind: 'takeaway', line, text: opening + bare.slice(word.length).trim() });
-  } else if (open === undefined || open.kind === 'fence') {
-    blocks.push({ kind: 'paragraph', line, text: bare.replace(BULLET, '• ') });
-  } else {
-    blocks.splice(-1, 1, { ...open, text: `${open.text}\n${bare.replace(BULLET, '• ')}`.trim() });
-  }
-  return true;
+/** A takeaway may begin below its word. */
+function add(blocks: Block[], block: Block | null): void {
+  const last = blocks.at(-1);
+  if (block === null) return;
+  const isText = block.kind === 'paragraph' || block.kind === 'quote';
+  if (isText && last?.kind === 'takeaway' && last.text === '')
+    blocks.splice(-1, 1, { ...last, text: block.text, whole: `${last.whole}\n${block.text}` });
+  else blocks.push(block);
 }
 
-function trimmed(line: Line | undefined): string {
-  return line?.text.trim() ?? '';
-}
-
-function linesOf(document: string): readonly Line[] {
-  return document
-    .replace(/[\u200b\u2060\ufeff]/g, '')
-    .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000\f]/g, ' ')
-    .replaceAll('\t', '    ')
-    .split(/\r\n?|[\n\u0085\u2028\u2029]/)
-    .map((text, index) => ({ text, line: index + 1 }));
-}
-
-/** A chat program puts the whole document into a code block, and may write around it. */
-function insideChatFence(lines: readonly Line[]): readonly Line[] {
-  const isFence = (line: Line): boolean => FENCE.test(trimmed(line));
-  const [first, last] = [lines.findIndex(isFence), lines.findLastIndex(isFence)];
-  const info = FENCE.exec(trimmed(lines[first]))?.[2];
-  const inside = trimmed(lines.find((line, index) => index > first && trimmed(line) !== ''));
-  const beginsDocument = RULE.test(inside) || HEADING.test(inside);
-  const isWrapped = /^(markdown|md)$/i.test(info ?? '') || (info === '' && beginsDocument);
-  return isWrapped && last > first ? lines.slice(first + 1, last) : lines;
-}
-
-function withoutHashes(heading: string): string {
-  return heading.replace(/ #{1,6}$/, '').trim();
-}
-
-function hasSettings(lines: readonly Line[], rule: number): boolean {
-  const next = lines.find((line, index) => index > rule && trimmed(line) !== '');
-  return /^(# |[\w.\\-]+ *[:=：])/.test(trimmed(next));
-}
-
-function endsFrontMatter(text: string): boolean {
-  return RULE.test(text) || text === '...' || FENCE.test(text);
-}
-
-/** The index of the line that closes a fence, which in a chat message may also be the block's last line. */
-function endOfFence(lines: readonly Line[], start: number, fence: string): number {
-  for (let at = start + 1; at < lines.length; at += 1) {
-    const text = trimmed(lines[at]);
-    if (text.endsWith(fence)) return at;
-    if (text.startsWith(fence)) break;
-  }
-  throw errorAt(lines[start]?.line ?? 1, t().openFence(fence.slice(0, 20)));
+function itemsOf({ items, ordered, start }: Tokens.List, depth: number): readonly Item[] {
+  return items.flatMap(({ tokens, task, checked }, at) => {
+    const own = tokens as MarkedToken[];
+    const texts = own.flatMap((token) => ('text' in token ? token.text : []));
+    const box = task ? (checked ? '☑ ' : '☐ ') : '';
+    const text = box + texts.join('\n').replace(/^\[[ xX]\] /, '');
+    const below = Math.min(depth + 1, LIST_DEPTH_MAX);
+    return [
+      { text, depth, number: ordered ? Number(start) + at : null },
+      ...own.flatMap((token) => (token.type === 'list' ? itemsOf(token, below) : [])),
+    ];
+  });
 }

@@ -1,4 +1,4 @@
-const OWN_BLOCK = /^[^\S\r\n]*(`{3,}|~{3,})[^\S\r\n]*(run|predict)\b/im;
+const OWN_BLOCK = /^[^\S\r\n]*(`{3,}|~{3,})[^\S\r\n]*(run|predict|replay|include)\b/im;
 /** JSON or a comment, perhaps in a code fence. */
 const JSON_START = /^\s*(`{3,}\w*\s*)?(\{|\/[/*])/;
 

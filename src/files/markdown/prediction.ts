@@ -8,9 +8,10 @@ import { withAssumption } from '#migrations/lesson';
 import type { Fields } from '#core/fields';
 import { likelyName, matchingName } from '../names';
 import { normalize } from '../normalize';
-import { BULLET, type Fence } from './blocks';
+import { BULLET } from './blocks';
 import t from '#texts/markdown-errors';
-import { joined, plainText } from './prose';
+import { plainText } from './prose';
+import { joined } from './spans';
 import { jsonOf, readValidLine } from './read-line';
 import { errorAt, readingLine, FieldLines, type Line } from './source-lines';
 import { unknownName } from './unknown-name';
@@ -37,6 +38,13 @@ const ANSWER_WORDS = [
 ];
 /** The questions whose answer can be one of those words. */
 const OUTCOMES = ['outcome', 'request', 'answer', 'produceResponse', 'error', 'reply'];
+
+/** What a prediction needs of its block. */
+interface Fence {
+  readonly line: number;
+  readonly info: string;
+  readonly lines: readonly Line[];
+}
 
 /** Throws FileError. */
 export function readPrediction(fence: Fence, path: string, lines: FieldLines): Fields {
@@ -132,14 +140,11 @@ function answerOf(text: string, { of }: Probe): ProbeValue {
   throw new InputError('', t().noAnswer);
 }
 
-export function writePrediction(
-  question: Question,
-): Omit<Fence, 'lines' | 'line' | 'kind'> & { lines: readonly string[] } {
+export function writePrediction(question: Question): { info: string; lines: readonly string[] } {
   const { ask, about, corrects, choices } = question;
   const info = `predict ${writeLine(questionSchema.entries.about, about)}${corrects === undefined ? '' : ` corrects=${corrects}`}`;
   const texts = [ask, ...choices.map((choice) => choiceLine(choice, about))];
   const fence = {
-    kind: 'fence',
     info,
     line: 1,
     lines: texts.map((text) => ({ text, line: 1 })),

@@ -1,66 +1,66 @@
 /** A caption is plain text, and a document spells it in Markdown. */
-import { Lexer, type Token } from 'marked';
+import { isEqual } from 'es-toolkit';
 import { InputError } from '#core/model';
 import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
-import { startsBlock } from './blocks';
+import type { Spans } from '#lessons/scenario';
+import { plainOf } from '#lessons/slide';
 import t from '#texts/markdown-errors';
+import { startsBlock } from './blocks';
+import { inlineOf } from './spans';
 
-/** No spelling of a text within the limit is longer, and the time that Markdown's emphasis takes grows with the square. */
-const SPELLING_MAX = 10 * LESSON_TEXT_MAX;
-const ENTITIES = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' }));
-const HAN = '[\\p{Script=Han}\\u3001-\\u303f\\uff00-\\uffef]';
-const BREAK_IN_HAN = new RegExp(`(?<=${HAN})\\n(?=${HAN})`, 'gu');
+/** The characters that a reader of documents would change. */
+export const UNUSUAL = /[^\S \n]|[^\P{Cc}\n]|[\u200b\u2060]/gu;
+const MARKS = { strong: '**', emphasis: '*' };
 
-/** Lines as one. Han text has no space where a line ends. */
-export function joined(lines: string): string {
-  return lines.replace(BREAK_IN_HAN, '').replaceAll('\n', ' ');
-}
+/** Ways to spell a text, from the most readable one on. */
+const SPELLINGS: readonly ((text: string) => string)[] = [
+  (text) => text,
+  (text) => text.replace(/[\\*_`<[\]&~]/g, '\\$&'),
+  (text) => text.replace(/[!-/:-@[-`{-~]/g, '\\$&'),
+];
 
 /** The text without its emphasis, links and pictures. HTML stays as it is written. Throws InputError. */
 export function plainText(markdown: string): string {
-  const text =
-    markdown.length > SPELLING_MAX
-      ? markdown
-      : textOf(Lexer.lexInline(joined(markdown.replaceAll('\\\n', '\n')).replace(/ {2,}/g, ' ')));
+  const text = plainOf(inlineOf(markdown).spans);
   if (text.length > LESSON_TEXT_MAX) throw new InputError('', t().longText(LESSON_TEXT_MAX));
   return text;
 }
 
 /** The Markdown whose plain text this is, on one line. */
 export function markdownOf(text: string): string {
-  const spellings = [text, text.replace(/[\\*_`<[\]&~]/g, '\\$&')].filter(
-    (spelling) =>
-      !startsBlock(spelling) &&
-      // These would be changed with the document's spaces, be taken for HTML, or end a heading.
-      !/^ | $|[^\S ]|[\p{Cc}\u200b\u2060]|(?<!\\)<[a-z/!]|\{\\?[#-]|(^| )#+$|\\$/iu.test(
-        spelling,
-      ) &&
-      plainText(spelling) === text,
-  );
-  return (
-    spellings[0] ?? text.replace(/^\S|[^\p{L}\p{N} ,.“”’]|^ | $|(?<= ) |(?<=www)\./giu, entityOf)
-  );
+  return markdownOfSpans(text === '' ? [] : [{ text }]);
 }
 
-function entityOf(character: string): string {
+/** The same for a text in styles. Not every order of styles has a spelling. */
+export function markdownOfSpans(spans: Spans): string {
+  const lines = SPELLINGS.map((spell) => {
+    const parts = spans.map(({ text, style }) => {
+      if (style === 'code') return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
+      const mark = style === undefined ? '' : MARKS[style];
+      return mark + spell(text) + mark;
+    });
+    const line = parts.join('').replace(UNUSUAL, entityOf);
+    return withoutBlockStart(line.replace(/^ | $|(?<= ) |\n/g, entityOf));
+  });
+  // A comment or a line of tags is taken out before the line is read.
+  const isText = (line: string) =>
+    !/<!--|^<[a-z/]/i.test(line.replace(/\\.|`[^`]*`/g, '_')) && !startsBlock(line);
+  const readsBack = (line: string) =>
+    [false, true].every((dropsTags) => isEqual(inlineOf(line, { dropsTags }).spans, spans));
+  return lines.find((line) => isText(line) && readsBack(line)) ?? lines.at(-1) ?? '';
+}
+
+export function entityOf(character: string): string {
   return `&#${character.codePointAt(0)};`;
 }
 
-function textOf(tokens: readonly Token[]): string {
-  return tokens
-    .map((token) => {
-      if (token.type === 'image') return '';
-      // A tilde means “about” more often than it strikes out.
-      if (token.type === 'del' || token.type === 'html') return token.raw;
-      if ('tokens' in token) return textOf(token.tokens);
-      if (token.type === 'text') return token.raw.replace(/&(#x?)?(\w{1,7});/g, characterOf);
-      return 'text' in token ? String(token.text) : ' ';
-    })
-    .join('');
-}
-
-function characterOf(entity: string, numeric: string | undefined, name: string): string {
-  if (numeric === undefined) return ENTITIES.get(name) ?? entity;
-  const code = Number(numeric === '#' ? name : `0x${name}`);
-  return code <= 0x10ffff ? String.fromCodePoint(code) : entity;
+function withoutBlockStart(line: string): string {
+  if (!startsBlock(line)) return line;
+  const escaped = line.replace(/^(\d+|takeaway ?)?([-#+=:.)]+)/i, (_, word = '', marks: string) =>
+    String(word).concat(marks.replace(/./g, '\\$&')),
+  );
+  if (/^>(?!.*takeaway)/i.test(line)) return `\\${line}`;
+  return startsBlock(escaped) && !/^[*_`~<[]/.test(line)
+    ? line.replace(/^\\?(.)/u, (_, first: string) => entityOf(first))
+    : escaped;
 }

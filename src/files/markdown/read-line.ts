@@ -250,7 +250,8 @@ function valueOf(name: string, schema: v.GenericSchema, { words, hasBrackets }: 
   }
   if (shape.type === 'union' && (hasBrackets || words.length > 1))
     return words.map((each) => valueOf(name, inner, { words: [each], hasBrackets: false }));
-  if (word === undefined || words.length > 1) throw new InputError('', t().needsOneValue(name));
+  if (word === undefined || words.length > 1)
+    throw new InputError('', t().needsOneValue(lineName(name)));
   if (plain === '' || shape.type === 'string') return word.text;
   if (/^-?\d[\d_]*$/.test(plain)) return Number(plain.replaceAll('_', ''));
   if (/^(true|false)$/i.test(plain) && v.is(inner, true)) return booleanOf(plain);

@@ -1,51 +1,26 @@
 /** Reads a lesson in Markdown. It becomes the fields of a lesson file, which the one reader of those then checks. */
-import { InputError } from '#core/model';
-import { LESSON_BYTES_MAX } from '#lessons/lesson-limits';
+import type { Fields } from '#core/fields';
 import { lessonSchema } from '#lessons/lesson-schema';
 import type { Scenario } from '#lessons/scenario';
-import { BASES, MARKDOWN_VERSION } from '#migrations/bases';
-import { ALL_COMMANDS, MODELS } from '#models/index';
-import { modelFor } from '../command-types';
-import type { Fields } from '#core/fields';
-import { readLesson } from '../lesson-format';
-import { foldName, matchingName } from '../names';
-import { checkSize, type Source } from '../read-file';
+import { MARKDOWN_VERSION } from '#migrations/bases';
+import lessonTexts from '#texts/lesson-file';
 import t from '#texts/markdown-errors';
+import { readLesson } from '../lesson-format';
+import { readField } from '../normalize';
+import type { Source } from '../read-file';
+import { documentLines, type DocumentLines } from './document-lines';
+import { Findings } from './findings';
+import { configIn, HEAD_FIELDS, headOf, modelIdOf, withInherited } from './front-matter';
+import { Pictures } from './pictures';
 import { outlineOf, type Outline } from './sections';
-import { configOf } from './settings';
 import { errorAt, FieldLines } from './source-lines';
-import { stepsOf } from './steps';
-import { partOf, readTryIt, withParts } from './try-it';
-import { unknownName } from './unknown-name';
-import { fieldOfNode, readYaml, type Node, type Reading } from './yaml';
+import { stepsOf, type StepReading } from './steps';
+import { partOf, readTryIt } from './try-it';
+import type { Fence } from './verbatim';
+import { fieldOfNode, readYaml, type Node } from './yaml';
 
 const { entries } = lessonSchema;
 const conclusionEntries = entries.conclusion.wrapped.entries;
-
-/** The fields of a lesson file that the front matter has under their own names. */
-export const HEAD_FIELDS = [
-  'title',
-  'summary',
-  'id',
-  'number',
-  'chapter',
-  'level',
-  'keywords',
-  'sources',
-  'covers',
-  'internals',
-  'withholds',
-  'opensAt',
-  // The editor saves what has no place in a step here.
-  'afterEnd',
-  'unplaced',
-  'checks',
-  'breaks',
-] as const;
-
-/** GitHub shows an author and a date, and a lesson has no use for them. */
-const OTHER_FIELDS = ['model', 'base', 'related', 'config', 'author', 'date'] as const;
-const FIELDS = [...HEAD_FIELDS, ...OTHER_FIELDS];
 
 /** Long enough for every timeout at Kafka's defaults. */
 export const CHALLENGE_WAIT_MS = 120_000;
@@ -54,130 +29,131 @@ export interface Document {
   readonly lesson: Scenario;
   readonly lines: FieldLines;
   readonly outline: Outline;
+  /** Names what the document has and the lesson leaves out. */
+  readonly notice: string | null;
 }
 
-/** Throws FileError. */
+/** Throws a FileError with all the errors of the document. */
 export function readMarkdown({ text, name }: Source): Document {
-  checkSize(text.length, LESSON_BYTES_MAX);
-  const lines = new FieldLines();
-  try {
-    const outline = outlineOf(text);
-    const lesson = readLesson(lessonFields(outline, lines), name, MARKDOWN_VERSION);
-    return { lesson, lines, outline };
-  } catch (error) {
-    throw error instanceof InputError ? lines.locate(error) : error;
-  }
+  const [lines, findings] = [new FieldLines(), new Findings()];
+  const source = documentLines(text);
+  const read = findings.attempt(lines, () => {
+    const outline = outlineOf(source.lines, findings);
+    const lessons = outline.carried.flatMap(
+      (fence, at) =>
+        carriedIn(fence, `lessons[${at}]`, { ...source, lines: fence.lines }, lines, findings) ??
+        [],
+    );
+    const fields = lessonFields(outline, source, lessons, lines, findings);
+    return { outline, lesson: readLesson(fields, name, MARKDOWN_VERSION) };
+  });
+  findings.throwErrors();
+  if (read === undefined) throw new Error('A document without errors has a lesson.');
+  return { ...read, lines, notice: findings.notice() };
 }
 
-function lessonFields(outline: Outline, lines: FieldLines): Fields {
-  const { frontMatter, sections, takeaway, fences, title } = outline;
-  const head = readYaml(frontMatter, 1);
-  const reading = { modelId: modelIdOf(head, outline), lines };
+/** The lesson in a `lesson` block. Undefined if it has an error. */
+function carriedIn(
+  fence: Fence,
+  path: string,
+  source: DocumentLines,
+  outerLines: FieldLines,
+  findings: Findings,
+): Scenario | undefined {
+  const lines = new FieldLines(fence.line);
+  const lesson = findings.attempt(lines, () => {
+    const outline = outlineOf(source.lines, findings);
+    const [nested] = outline.carried;
+    if (nested !== undefined) throw errorAt(nested.line, lessonTexts().nestedLessons);
+    const id = fence.info.replace(/^\S+ */, '');
+    const fields = {
+      ...lessonFields(outline, source, [], lines, findings),
+      ...(id !== '' && { id }),
+    };
+    if (!('id' in fields)) throw errorAt(fence.line, t().lessonWithoutId);
+    return readLesson(fields, id, MARKDOWN_VERSION);
+  });
+  outerLines.add(path, fence.line);
+  outerLines.adopt(path, lines);
+  return lesson;
+}
+
+function lessonFields(
+  outline: Outline,
+  { dataUrls }: DocumentLines,
+  lessons: readonly Scenario[],
+  lines: FieldLines,
+  findings: Findings,
+): Fields {
+  const head =
+    findings.attempt(lines, () => headOf(outline, lines.firstLine, findings)) ?? readYaml([], 1);
+  const pictures = new Pictures(outline.definitions, dataUrls, findings);
+  const modelId = findings.attempt(lines, () => modelIdOf(head, outline)) ?? 'kafka';
+  const carriedIds = lessons.map(({ id }) => id.toLowerCase());
+  const reading = { modelId, lines, findings, pictures, carriedIds };
   const own = HEAD_FIELDS.flatMap((field) => {
     const node = partOf(head, field);
-    return node === undefined
-      ? []
-      : [[field, fieldOfNode(entries[field], node, field, reading)] as const];
+    if (node === undefined) return [];
+    const value = findings.attempt(lines, () => fieldOfNode(entries[field], node, field, reading));
+    return value === undefined ? [] : [[field, value] as const];
   });
-  const config = configIn(head, reading);
+  const config = findings.attempt(lines, () => configIn(head, reading, findings)) ?? {};
   const story = stepsOf(outline, reading);
   // The editor can save a lesson without commands, and names its configuration.
-  if (story.steps.length === 0 && !(partOf(head, 'base') ?? partOf(head, 'config')))
-    throw errorAt(sections.at(-1)?.line ?? 1, t().noCommands);
-  const fields: Record<string, unknown> = {
-    title,
-    modelId: reading.modelId,
+  const isIntended =
+    story.start['slide'] ??
+    story.start['include'] ??
+    partOf(head, 'base') ??
+    partOf(head, 'config');
+  if (story.steps.length === 0 && isIntended === undefined)
+    findings.add(
+      errorAt(Math.max(outline.sections.at(-1)?.line ?? 1, lines.firstLine), t().noCommands),
+    );
+  const fields: Fields = {
+    title: outline.title,
+    modelId,
     config,
     ...story,
     ...Object.fromEntries(own),
+    ...findings.attempt(lines, () => tryItOf(outline, head, reading)),
+    ...findings.attempt(lines, () => conclusionOf(outline, head, reading)),
+    ...(pictures.byName.size > 0 && { pictures: Object.fromEntries(pictures.byName) }),
+    ...(lessons.length > 0 && { lessons }),
   };
   for (const list of ['checks', 'breaks'] as const) {
     if (fields[list] !== story[list] && story[list].length > 0)
-      throw errorAt(partOf(head, list)?.line ?? 1, t().givenTwice(list));
+      findings.add(errorAt(partOf(head, list)?.line ?? 1, t().givenTwice(list)));
   }
-  const [tryBlock, challenge, related] = [
-    fences.get('try'),
-    fences.get('challenge'),
-    partOf(head, 'related'),
-  ];
-  if (tryBlock !== undefined) {
-    const node = readYaml(tryBlock.lines, tryBlock.line);
-    const settings = partOf(node, 'settings');
-    fields['tryIt'] = {
-      ...readTryIt(node, reading),
-      ...(settings && { config: configIn(withInherited(settings, head), reading) }),
-    };
-  }
-  if (takeaway ?? challenge ?? related) {
-    if (takeaway !== undefined) lines.add('conclusion.takeaway', takeaway.line);
-    const node = challenge && { ...readYaml(challenge.lines, challenge.line), value: {} };
-    const given =
-      node &&
-      (fieldOfNode(conclusionEntries.challenge, node, 'conclusion.challenge', reading) as Fields);
-    fields['conclusion'] = {
-      takeaway: takeaway?.text ?? '',
-      ...(given && { challenge: { hint: '', success: '', waitMs: CHALLENGE_WAIT_MS, ...given } }),
-      ...(related && {
-        related: fieldOfNode(conclusionEntries.related, related, 'conclusion.related', reading),
-      }),
-    };
-  }
+  // The reader of a lesson's fields stops at the first error.
+  for (const [field, value] of own.filter(([name]) => name !== 'title'))
+    if (value !== null && field !== 'unplaced')
+      findings.attempt(lines, () => readField<unknown>(entries[field], value, field));
   return fields;
 }
 
-/** A Try it's settings change the lesson's, unless they name a base of their own. */
-function withInherited(settings: Node, head: Node): Node {
-  return partOf(settings, 'base') ? settings : withParts(head, Object.fromEntries(settings.parts));
+function tryItOf({ fences }: Outline, head: Node, reading: StepReading): Fields {
+  const block = fences.get('try');
+  if (block === undefined) return {};
+  const node = readYaml(block.lines, block.line);
+  const settings = partOf(node, 'settings');
+  const config = settings && configIn(withInherited(settings, head), reading, reading.findings);
+  return { tryIt: { ...readTryIt(node, reading), ...(settings && { config }) } };
 }
 
-/** Every field that is not the lesson's own is a setting. `config` has a whole configuration instead, as a JSON file does. */
-function configIn(node: Node, reading: Reading): unknown {
-  const settings = new Map(
-    [...node.parts].filter(([key]) => matchingName(key, FIELDS) === undefined),
-  );
-  const whole = partOf(node, 'config');
-  reading.lines.add('config', whole?.line ?? [...settings.values()][0]?.line ?? node.line);
-  if (whole === undefined)
-    return configOf(settings, baseOf(node), {
-      ...reading,
-      otherNames: FIELDS,
-    });
-  const [other] = settings.values();
-  if (other !== undefined) throw errorAt(other.line, t().settingBesideConfig);
-  return whole.value;
-}
-
-function baseOf(head: Node) {
-  const named = choiceIn(
-    head,
-    'base',
-    BASES.map(({ name }) => name),
-  );
-  return BASES.find(({ name }) => name === named);
-}
-
-/** Kafka, unless only MiniKafka has all of the commands. */
-function modelIdOf(head: Node, { sections }: Outline): string {
-  const named = choiceIn(
-    head,
-    'model',
-    MODELS.map(({ id }) => id),
-  );
-  const ofBase = baseOf(head)?.modelId;
-  if (named !== undefined && ofBase !== undefined && named !== ofBase)
-    throw errorAt(partOf(head, 'base')?.line ?? 1, t().baseOfOtherModel);
-  const firstWords = new Set(
-    sections.flatMap(({ run }) => run.map(({ text }) => foldName(text.split(' ', 1)[0] ?? ''))),
-  );
-  const types = [...ALL_COMMANDS.keys()].filter((type) => firstWords.has(foldName(type)));
-  return named ?? ofBase ?? modelFor(types);
-}
-
-function choiceIn(head: Node, field: string, choices: readonly string[]): string | undefined {
-  const node = partOf(head, field);
-  if (node === undefined) return undefined;
-  const choice = matchingName(String(node.value), choices);
-  if (choice === undefined)
-    throw errorAt(node.line, unknownName('choice', String(node.value), choices).reason);
-  return choice;
+function conclusionOf({ fences, takeaway }: Outline, head: Node, reading: StepReading): Fields {
+  const [challenge, related] = [fences.get('challenge'), partOf(head, 'related')];
+  if ((takeaway ?? challenge ?? related) === undefined) return {};
+  if (takeaway !== undefined) reading.lines.add('conclusion.takeaway', takeaway.line);
+  const node = challenge && { ...readYaml(challenge.lines, challenge.line), value: {} };
+  const given =
+    node &&
+    (fieldOfNode(conclusionEntries.challenge, node, 'conclusion.challenge', reading) as Fields);
+  const conclusion = {
+    takeaway: takeaway?.text ?? '',
+    ...(given && { challenge: { hint: '', success: '', waitMs: CHALLENGE_WAIT_MS, ...given } }),
+    ...(related && {
+      related: fieldOfNode(conclusionEntries.related, related, 'conclusion.related', reading),
+    }),
+  };
+  return { conclusion };
 }

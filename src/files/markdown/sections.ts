@@ -1,146 +1,210 @@
 /** Groups a document's blocks under their headings. A translation has the same structure, with only the words. */
-import { STEP_NAME_MAX } from '#lessons/lesson-limits';
-import { RETIRED_BLOCKS } from '#migrations/lesson';
-import { blocksOf, type Block, type Fence } from './blocks';
+import { TITLE_LENGTH_MAX } from '#core/limits';
+import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
+import type { Block as ShownBlock } from '#lessons/scenario';
+import { plainOf, type SlideKind } from '#lessons/slide';
 import t from '#texts/markdown-errors';
-import { plainText } from './prose';
-import { errorAt, readingLine, type Line } from './source-lines';
-import { unknownName } from './unknown-name';
-
-/** `course` is for the built-in lessons, and anyone else ignores it. */
-const SINGLE_BLOCKS = ['try', 'challenge', 'course'] as const;
-/** Ends a heading whose commands are no step. */
-export const NO_STEP = '{-}';
+import { blocksOf, type Block } from './blocks';
+import type { SourceLine } from './document-lines';
+import { FIELDS_BLOCK, isCode, misnamed, nameOf, SINGLE_BLOCKS } from './fence-names';
+import type { Findings } from './findings';
+import { directivesIn } from './foreign-keys';
+import { groupsByHeading, groupsOfDeck } from './groups';
+import { headingOf, type Heading } from './heading';
+import { noteOf } from './notes';
+import { isRemote } from './pictures';
+import { captionOf, pictureBlocks, slideBlocks } from './shown';
+import { errorAt, type Line } from './source-lines';
+import { inlineOf, type InlineOptions } from './spans';
+import type { Fence } from './verbatim';
 
 export interface Section {
   /** The line of its heading, or else of its first block. */
   readonly line: number;
   /** Absent for the text before the first heading. */
-  readonly heading?: {
-    readonly name: string;
-    readonly label: string | null;
-    readonly isStep: boolean;
-  };
+  readonly heading?: Heading;
   readonly text: string;
+  readonly blocks: readonly ShownBlock[];
+  readonly slide: SlideKind | null;
+  readonly notes: string;
+  /** Whether it has nothing to show, to say or to play. */
+  readonly isEmpty: boolean;
   /** The lines of its `run` blocks. */
   readonly run: readonly Line[];
   readonly predict?: Fence;
+  /** Its `replay` or `include` block. */
+  readonly plays?: Fence;
+  readonly fields?: Fence;
 }
 
 export interface Outline {
   readonly frontMatter: readonly Line[];
+  /** The front matter of each slide that has its own. */
+  readonly slideSettings: readonly (readonly Line[])[];
   readonly title?: string;
   readonly sections: readonly Section[];
   readonly takeaway?: Line;
   readonly fences: ReadonlyMap<(typeof SINGLE_BLOCKS)[number], Fence>;
+  /** The `lesson` blocks. */
+  readonly carried: readonly Fence[];
+  /** The data URLs by their labels. */
+  readonly definitions: ReadonlyMap<string, string>;
 }
 
-/** Throws FileError. */
-export function outlineOf(document: string): Outline {
-  const { frontMatter, blocks } = blocksOf(document);
-  const title = titleIn(blocks);
-  const groups: Block[][] = [[]];
-  for (const block of blocks.slice(title === undefined ? 0 : 1)) {
-    if (block.kind === 'heading') groups.push([]);
-    groups.at(-1)?.push(block);
-  }
-  const fences = new Map<(typeof SINGLE_BLOCKS)[number], Fence>();
-  const takeaways = blocks.flatMap((block) =>
-    block.kind === 'takeaway' ? [{ line: block.line, text: textOf([block]) }] : [],
-  );
-  const sections = groups.flatMap((group) => {
-    for (const fence of group.filter((block) => block.kind === 'fence')) {
-      const name = SINGLE_BLOCKS.find((each) => each === nameOf(fence));
-      if (name === undefined) continue;
-      if (fences.has(name)) throw errorAt(fence.line, t().secondBlock(name));
-      fences.set(name, fence);
-    }
-    const section = sectionOf(group);
-    const { heading, text, run, predict, line } = section;
-    if (heading?.label !== null || run.length > 0 || predict !== undefined) return section;
-    if (/^takeaway$/i.test(heading.name) && text !== '') takeaways.push({ line, text });
-    else if (text !== '' || group.length === 1) return section;
-    return [];
+/** The lines of a `run` block that are about its step, and are no commands. */
+export const ABOUT_STEP = /^(expect|show|breaks)(?: +|$)/i;
+
+export function isCommand({ text }: Line): boolean {
+  return !ABOUT_STEP.test(text);
+}
+
+/** Throws FileError for a block that never ends, and adds other errors to `findings`. */
+export function outlineOf(lines: readonly SourceLine[], findings: Findings): Outline {
+  const { frontMatter, blocks: all, isDeck, links, definitions } = blocksOf(lines);
+  const options = { links, dropsTags: isDeck };
+  const fences = all.filter((block) => block.kind === 'fence');
+  for (const error of fences.flatMap((fence) => misnamed(fence) ?? [])) findings.add(error);
+  const textOf = (text: string) => plainOf(inlineOf(text, options).spans);
+  // Only the last takeaway ends the lesson, and any other is a quotation.
+  const last = all
+    .filter((block) => block.kind === 'takeaway')
+    .findLast(({ text }) => textOf(text).length <= LESSON_TEXT_MAX);
+  let takeaway = last && { line: last.line, text: textOf(last.text) };
+  const blocks = all.flatMap((block): Block | [] => {
+    if (block.kind === 'markup') findings.leaveOut('markup', block.text);
+    if (block.kind === 'takeaway' && block !== last)
+      return { kind: 'quote', line: block.line, text: block.whole };
+    const directives = block.kind === 'comment' ? directivesIn(block.text) : null;
+    for (const key of directives ?? []) findings.leaveOut('keys', key);
+    return directives !== null || (block.kind === 'rule' && !isDeck) ? [] : block;
   });
-  const [takeaway, second] = takeaways;
-  if (second !== undefined) throw errorAt(second.line, t().secondTakeaway);
+  const titleBlock = isDeck ? blocks.find((block) => block.kind === 'heading') : titleIn(blocks);
+  const title = titleBlock && headingOf(titleBlock.text, { links, dropsTags: true }).name;
+  const groups = isDeck
+    ? groupsOfDeck(blocks, headingDividerIn(lines))
+    : groupsByHeading(blocks.filter((block) => block !== titleBlock));
+  const sections: Section[] = [];
+  for (const [at, group] of groups.entries()) {
+    const usualSlide = !isDeck || at === 0 ? null : at === 1 ? 'title' : 'plain';
+    const section = sectionOf(group, usualSlide, options, findings);
+    const text = takeaway === undefined && !isDeck ? takeawayIn(section) : null;
+    const previous = sections.at(-1);
+    if (text !== null && previous !== undefined) {
+      takeaway = { line: section.line, text };
+      const notes = [previous.notes, section.notes].filter(Boolean).join('\n');
+      sections.splice(-1, 1, { ...previous, notes });
+    } else if (!onlyIntroduces(section, group)) sections.push(section);
+  }
   return {
     frontMatter,
+    slideSettings: all.flatMap((block) => (block.kind === 'slideSettings' ? [block.lines] : [])),
     sections,
-    fences,
+    fences: new Map(
+      SINGLE_BLOCKS.flatMap((name) => {
+        const fence = onlyFence(fences, [name], t().secondBlock(name), findings);
+        return fence === undefined ? [] : [[name, fence] as const];
+      }),
+    ),
+    carried: fences.filter((fence) => nameOf(fence) === 'lesson'),
+    definitions,
     ...(takeaway && { takeaway }),
-    ...(title !== undefined && { title }),
+    ...(title !== undefined && { title: title.slice(0, TITLE_LENGTH_MAX) }),
   };
-}
-
-/** The label of a heading that names none, much as GitHub makes its anchor. */
-export function slugOf(name: string): string {
-  const slug = name
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}\s_-]/gu, '')
-    .trim()
-    .replace(/\s+/g, '-')
-    .slice(0, STEP_NAME_MAX - 10);
-  // In a URL, digits alone name a frame.
-  return /^\d*$/.test(slug) ? `step${slug && '-'}${slug}` : slug;
 }
 
 /** A first heading of level 1 is the title, unless the steps have that level too. */
-function titleIn(blocks: readonly Block[]): string | undefined {
+function titleIn(blocks: readonly Block[]) {
   const [first] = blocks;
   const headings = blocks.filter((block) => block.kind === 'heading');
   const isAlone = headings.filter(({ depth }) => depth === 1).length === 1;
-  const isStep = headings.length === 1 && blocks.some((block) => block.kind === 'fence');
-  return first?.kind === 'heading' && first.depth === 1 && isAlone && !isStep
-    ? textOf([first])
-    : undefined;
+  if (first?.kind !== 'heading' || first.depth !== 1 || !isAlone) return undefined;
+  const isOnlyStep = headings.length === 1 && blocks.some((block) => block.kind === 'fence');
+  return isOnlyStep || headingOf(first.text, {}).slide !== null ? undefined : first;
 }
 
-function nameOf({ info }: Fence): string {
-  return info.split(' ')[0]?.toLowerCase() ?? '';
+function headingDividerIn(lines: readonly Line[]): number {
+  const depths = lines.map(({ text }) => /^(?:<!-- *)?headingDivider:.*(\d)/.exec(text)?.[1]);
+  return Number(depths.findLast(Boolean) ?? 0);
 }
 
-function textOf(lines: readonly Line[]): string {
-  return readingLine(lines[0]?.line ?? 1, () =>
-    plainText(lines.map(({ text }) => text).join('\n')),
-  );
+/** The text of a section that is called “Takeaway”, and has only words. */
+function takeawayIn({ heading, run, predict, plays, text, blocks }: Section): string | null {
+  if (heading?.label !== null || heading.slide !== null || !/^takeaway$/i.test(heading.name))
+    return null;
+  const parts = blocks.flatMap((block) => {
+    if (block.of === 'list') return block.items.map(({ spans }) => `• ${plainOf(spans)}`);
+    return 'spans' in block ? plainOf(block.spans) : [null];
+  });
+  const whole = [text, ...parts].filter(Boolean).join(' ');
+  const isWords = run.length === 0 && (predict ?? plays) === undefined && !parts.includes(null);
+  return isWords && whole !== '' && whole.length <= LESSON_TEXT_MAX ? whole : null;
 }
 
-function sectionOf(group: readonly Block[]): Section {
+/** Whether a heading only introduces a takeaway, or a block such as `try`. */
+function onlyIntroduces({ heading, isEmpty }: Section, group: readonly Block[]): boolean {
+  const hasEnding = group.some(({ kind }) => kind === 'takeaway' || kind === 'fence');
+  return heading?.label === null && heading.slide === null && isEmpty && hasEnding;
+}
+
+/** `usualSlide` is what a step of a deck is if it plays nothing. */
+function sectionOf(
+  group: readonly Block[],
+  usualSlide: SlideKind | null,
+  options: InlineOptions,
+  findings: Findings,
+): Section {
   const [first] = group;
-  const fences = group.filter((block) => block.kind === 'fence');
-  const names = ['run', 'predict', ...SINGLE_BLOCKS, ...RETIRED_BLOCKS];
-  const unknown = fences.find((fence) => !names.includes(nameOf(fence)));
-  if (unknown !== undefined) {
-    const reason =
-      unknown.info === ''
-        ? t().unnamedBlock
-        : unknownName('block', nameOf(unknown), names.slice(0, names.indexOf('course'))).reason;
-    throw errorAt(unknown.line, reason);
-  }
-  const [predict, second] = fences.filter((fence) => nameOf(fence) === 'predict');
-  if (second !== undefined) throw errorAt(second.line, t().secondPrediction);
-  const runs = fences.filter((fence) => nameOf(fence) === 'run');
+  const heading = first?.kind === 'heading' ? headingOf(first.text, options) : undefined;
+  const body = group.slice(heading === undefined ? 0 : 1);
+  const fences = body.filter((block) => block.kind === 'fence');
+  const run = fences
+    .filter((fence) => nameOf(fence) === 'run')
+    .flatMap(({ info, line, lines }) => [{ text: info.slice('run'.length), line }, ...lines])
+    .map(({ text, line }) => ({ text: text.trim().replace(/^(?:\$|[-*•]) +/, ''), line }))
+    .filter(({ text }) => !/^($|#|\/\/)/.test(text));
+  const predict = onlyFence(fences, ['predict'], t().secondPrediction, findings);
+  const plays = onlyFence(fences, ['replay', 'include'], t().playsTwo, findings);
+  const fields = onlyFence(fences, [FIELDS_BLOCK], t().givenTwice(FIELDS_BLOCK), findings);
+  const line = first?.line ?? 1;
+  const hasCommands = run.some(isCommand);
+  if (plays !== undefined && hasCommands) findings.add(errorAt(plays.line, t().playsTwo));
+  const isPlayed = hasCommands || plays !== undefined;
+  if (isPlayed && heading?.slide) findings.add(errorAt(line, t().slideWithCommands));
+  const caption = captionOf(body, options);
+  const needsSlide =
+    caption.blocks.some((block) => block.of === 'picture' && !isRemote(block.name)) ||
+    body.some(({ kind }) => kind === 'list' || kind === 'table') ||
+    fences.some(isCode);
+  const slide = isPlayed ? null : (heading?.slide ?? usualSlide ?? (needsSlide ? 'plain' : null));
+  const shown = slide === null ? caption : { text: '', blocks: slideBlocks(body, options) };
+  const notes = body.flatMap((block) => (block.kind === 'comment' ? noteOf(block.text) : []));
+  const hasWords =
+    caption.text !== '' ||
+    caption.blocks.some(({ of }) => of !== 'picture') ||
+    body.some(({ kind }) => kind === 'comment' || kind === 'markup');
   return {
-    line: first?.line ?? 1,
-    ...(first?.kind === 'heading' && { heading: headingOf(first) }),
-    text: textOf(group.flatMap((block) => (block.kind === 'paragraph' ? block : []))),
-    run: runs
-      .flatMap(({ info, line, lines }) => [{ text: info.slice('run'.length), line }, ...lines])
-      .map(({ text, line }) => ({ text: text.trim().replace(/^(?:\$|[-*•]) +/, ''), line }))
-      .filter(({ text }) => !/^($|#|\/\/)/.test(text)),
+    line,
+    ...(heading && { heading }),
+    text: shown.text,
+    blocks: [...pictureBlocks(heading?.pictures ?? []), ...shown.blocks],
+    slide,
+    notes: notes.join('\n'),
+    isEmpty: !hasWords && !needsSlide && run.length === 0 && !(predict ?? plays ?? fields),
+    run,
     ...(predict && { predict }),
+    ...(plays && { plays }),
+    ...(fields && { fields }),
   };
 }
 
-function headingOf({ text, line }: Line): NonNullable<Section['heading']> {
-  const start = text.search(/\\?\{(\\?#|-\\?\}$)/);
-  const [, label] = /^\\?\{\\?#(.*?)\\?\}$/.exec(text.slice(start)) ?? [];
-  const isStep = !/\{-\\?\}$/.test(text) || label !== undefined;
-  const name = label === undefined && isStep ? text : text.slice(0, start).trim();
-  return {
-    name: textOf([{ text: name, line }]),
-    label: label === undefined ? null : textOf([{ text: label, line }]),
-    isStep,
-  };
+/** The first fence with one of these names. A second one is an error with this reason. */
+function onlyFence(
+  fences: readonly Fence[],
+  names: readonly string[],
+  reason: string,
+  findings: Findings,
+): Fence | undefined {
+  const [first, second] = fences.filter((fence) => names.includes(nameOf(fence)));
+  if (second !== undefined) findings.add(errorAt(second.line, reason));
+  return first;
 }

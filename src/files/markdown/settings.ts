@@ -18,7 +18,7 @@ import { isTime } from './line-shape';
 import t from '#texts/markdown-errors';
 import { quantityOf, timeText } from './quantity';
 import { errorAt, readingLine } from './source-lines';
-import { unknownName } from './unknown-name';
+import { isNearMiss, unknownName } from './unknown-name';
 import { nodeValueOf } from './write-yaml';
 import { fieldOfNode, type Node, type Reading } from './yaml';
 
@@ -48,6 +48,10 @@ const ELSEWHERE: readonly (readonly [
   [
     ['num.partitions', 'partitions', 'topic'],
     () => t().inFrontMatter('topics: [{name: orders, partitions: 3}]'),
+  ],
+  [
+    ['controllers', 'process.roles'],
+    () => t().inFrontMatter('voters: [{broker: 1}, {broker: 2}, {broker: 3}]'),
   ],
   [['broker.rack'], () => t().inFrontMatter('zones: [a, b, c]')],
   [Object.keys(PRODUCER_DEFAULTS), (name) => t().inFrontMatter(`producers: app ${name}=…`)],
@@ -86,7 +90,12 @@ export function configOf(
     if (field !== undefined) reading.lines.add(`${path}.${field}`, node.line, given);
     const { value } = node;
     if (name === 'producers' || name === 'consumers') {
-      const clients = fieldOfNode(initialClients.entries[name], node, `${path}.${name}`, reading);
+      const clients = fieldOfNode(
+        initialClients.entries[name],
+        clientsIn(node),
+        `${path}.${name}`,
+        reading,
+      );
       config['clients'] = {
         producers: [],
         consumers: [],
@@ -111,6 +120,20 @@ export function configOf(
   return completeConfig(modelOf(reading.modelId), config, {
     base: (base ?? usualBase(reading.modelId)).config,
   });
+}
+
+/** Whether a key is a setting, or is meant to be one. */
+export function looksLikeSetting(key: string): boolean {
+  const names = [...PARTS.values(), ...ELSEWHERE.map(([own]) => own), ['kafka']].flat();
+  return /^\w+(\.\w+)+$/.test(key) || isNearMiss(key, names);
+}
+
+/** Several clients on one line, as in `one acks=1, two acks=all`, become a list. */
+function clientsIn(node: Node): Node {
+  if (typeof node.value !== 'string' || /["'“]/.test(node.value)) return node;
+  const value = node.value.split(/, +(?=[a-z][\w-]* +[\w.]+=)/i);
+  const parts = value.map((each, at) => [String(at), { ...node, value: each }] as const);
+  return { ...node, value, parts: new Map(parts) };
 }
 
 function settingValue(name: string, value: unknown): unknown {

@@ -33,19 +33,27 @@ function ownName(field: string): string {
 export class FieldLines {
   private readonly places: { field: string; line: number; name: string | undefined }[] = [];
 
+  /** `firstLine` is where the lesson begins. */
+  constructor(readonly firstLine = 1) {}
+
   /** `name` is what the author calls the field. */
   add(field: string, line: number, name?: string): void {
     this.places.push({ field: foldName(field), line, name });
   }
 
+  /** Adds the places of a lesson that this one carries at `path`. */
+  adopt(path: string, inner: FieldLines): void {
+    for (const { field, line, name } of inner.places) this.add(path + field, line, name);
+  }
+
   lineOf(field: string): number {
-    return this.placeOf(field)?.line ?? 1;
+    return this.placeOf(field)?.line ?? this.firstLine;
   }
 
   /** Adds the line to an error about a field, such as an error of the replay. */
   locate(error: InputError): FileError {
     if (error instanceof FileError) return error;
-    const { line = 1, name: given } = this.placeOf(error.field) ?? {};
+    const { line = this.firstLine, name: given } = this.placeOf(error.field) ?? {};
     const name =
       given === undefined || error.reason === checks().missing ? ownName(error.field) : given;
     return new FileError(name, error.reason, { line });

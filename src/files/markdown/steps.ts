@@ -1,53 +1,64 @@
 /** Makes a lesson's steps, checks and expected violations of a document's sections. */
 import { InputError } from '#core/model';
 import { readTryPosition } from '#input/try-position';
-import { LESSON_COMMANDS_MAX, STEP_NAME_MAX } from '#lessons/lesson-limits';
+import { LESSON_COMMANDS_MAX } from '#lessons/lesson-limits';
 import { LESSON_PARTS } from '#lessons/lesson-schema';
 import type { Fields } from '#core/fields';
 import { readCommand } from './commands';
 import t from '#texts/markdown-errors';
 import { readPrediction } from './prediction';
-import { readValidLine } from './read-line';
-import { slugOf, type Outline, type Section } from './sections';
-import { errorAt, readingLine, type Line } from './source-lines';
+import { trimmed } from './document-lines';
+import { nameOf } from './fence-names';
+import type { Findings } from './findings';
+import { slugOf } from './heading';
+import type { Pictures } from './pictures';
+import { readPlays } from './plays';
+import { jsonOf, readValidLine } from './read-line';
+import { ABOUT_STEP, isCommand, type Outline, type Section } from './sections';
+import { errorAt, readingLine } from './source-lines';
 import type { Reading } from './yaml';
 
-/** The lines of a `run` block that are about its step, and are no commands. */
-const ABOUT_STEP = /^(expect|show|breaks)(?: +|$)/i;
 const EXAMPLES = new Map([
   ['expect', 'expect leader=2'],
   ['show', 'show isr'],
   ['breaks', 'breaks INVARIANT'],
 ]);
 
-function isCommand({ text }: Line): boolean {
-  return !ABOUT_STEP.test(text);
+/** What the steps need of the rest of their document. */
+export interface StepReading extends Reading {
+  readonly findings: Findings;
+  readonly pictures: Pictures;
+  readonly carriedIds: readonly string[];
 }
 
-/** The fields of a lesson file that the sections give. Throws FileError. */
-export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
+/** What a step without commands runs. It also takes the place of a command that cannot be read, so that the rest can be. */
+export const NO_COMMAND = { type: 'advanceClock', ms: 0 } as const;
+
+/** The fields of a lesson file that the sections give. Errors are added to the findings. */
+export function stepsOf(outline: Outline, reading: StepReading) {
+  const { modelId, lines, findings, pictures, carriedIds } = reading;
   const entries: Fields[] = [];
   const checks: Fields[] = [];
   const breaks: Fields[] = [];
   let start: Fields = {};
+  const attempt = <Result>(line: number, read: () => Result) =>
+    findings.attempt(lines, () => readingLine(line, read));
 
-  function stepOf({ heading, line, text, run }: Section, label: string, path: string): Fields {
+  function stepOf(section: Section, label: string, path: string): Fields {
+    const { heading, line, text, run, slide, notes, plays, fields } = section;
     lines.add(path, line);
     lines.add(`${path}.label`, line, '');
-    if ((heading?.name.length ?? 0) > STEP_NAME_MAX)
-      throw errorAt(line, t().longHeading(STEP_NAME_MAX));
+    if (plays !== undefined) lines.add(`${path}.${nameOf(plays)}`, plays.line, nameOf(plays));
     let subject: object | undefined;
     for (const each of run.filter((one) => !isCommand(one))) {
       const word = ABOUT_STEP.exec(each.text)?.[1]?.toLowerCase() ?? '';
       const rest = each.text.replace(ABOUT_STEP, '');
-      readingLine(each.line, () => {
+      attempt(each.line, () => {
         if (rest === '') throw new InputError('', t().missingWord(EXAMPLES.get(word) ?? word));
         if (word === 'expect') {
+          const expect = readValidLine(LESSON_PARTS.expectation, rest, word);
           lines.add(`checks[${checks.length}]`, each.line);
-          checks.push({
-            after: label,
-            expect: readValidLine(LESSON_PARTS.expectation, rest, word),
-          });
+          checks.push({ after: label, expect });
         } else if (word === 'breaks') {
           lines.add(`breaks[${breaks.length}]`, each.line);
           breaks.push({ invariant: rest, at: label });
@@ -58,11 +69,17 @@ export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
         }
       });
     }
+    const blocks = pictures.resolve(section.blocks);
     return {
       label,
       ...(heading?.name ? { name: heading.name } : {}),
       text,
       ...(subject && { subject }),
+      ...(blocks.length > 0 && { blocks }),
+      ...(slide !== null && { slide }),
+      ...(notes !== '' && { notes }),
+      ...(plays && attempt(plays.line, () => readPlays(plays, carriedIds))),
+      ...(fields && attempt(fields.line, () => jsonOf(fields.lines.map(trimmed).join('')))),
     };
   }
 
@@ -74,13 +91,14 @@ export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
       if (entries.length === LESSON_COMMANDS_MAX)
         throw errorAt(own, t().tooManyCommands(LESSON_COMMANDS_MAX));
       lines.add(`steps[${entries.length}]`, own);
-      entries.push({
-        command: readingLine(own, () => readCommand(text, modelId, [...EXAMPLES.keys()])),
-      });
+      const command = attempt(own, () => readCommand(text, modelId, [...EXAMPLES.keys()]));
+      entries.push({ command: command ?? NO_COMMAND });
     }
     if (predict === undefined) return;
-    if (!run.some(isCommand)) throw errorAt(predict.line, t().predictionWithoutCommand);
-    change({ question: readPrediction(predict, `steps[${entries.length - 1}].question`, lines) });
+    attempt(predict.line, () => {
+      if (!run.some(isCommand)) throw new InputError('', t().predictionWithoutCommand);
+      change({ question: readPrediction(predict, `steps[${entries.length - 1}].question`, lines) });
+    });
   }
 
   function change(fields: Fields): void {
@@ -88,12 +106,16 @@ export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
   }
 
   for (const [at, { section, label }] of labelled(outline).entries()) {
-    const hasCommands = section.run.some(isCommand);
+    const { run, plays, text, blocks, notes, line } = section;
+    const hasCommands = run.some(isCommand);
     // Commands before the first heading prepare the first step, as those under a heading with `{-}` do.
-    const stray = section.run.find((line) => !isCommand(line));
+    const stray = run.find((each) => !isCommand(each));
     if ((label === null || (at === 0 && hasCommands)) && stray !== undefined)
-      throw errorAt(stray.line, t().needsHeading);
-    if (label === null && section.text !== '') throw errorAt(section.line, t().textWithoutStep);
+      findings.add(errorAt(stray.line, t().needsHeading));
+    if (plays !== undefined && (label === null || (at === 0 && nameOf(plays) === 'replay')))
+      findings.add(errorAt(plays.line, t().needsHeading));
+    if (label === null && (text + notes !== '' || blocks.some(({ of }) => of !== 'picture')))
+      findings.add(errorAt(line, t().textWithoutStep));
     addCommands(section, at > 0 && label !== null);
     if (at === 0) start = stepOf(section, label ?? 'start', 'start');
     else if (label !== null)
@@ -108,8 +130,12 @@ export function labelled({
   fences,
 }: Outline): readonly { section: Section; label: string | null }[] {
   const [before, first] = sections;
-  const isEmpty = before?.text === '' && before.run.length === 0 && before.predict === undefined;
-  const opens = isEmpty && first?.heading?.isStep === true && !first.run.some(isCommand);
+  const isReplay = first?.plays !== undefined && nameOf(first.plays) === 'replay';
+  const opens =
+    before?.isEmpty === true &&
+    first?.heading?.isStep === true &&
+    !first.run.some(isCommand) &&
+    !isReplay;
   const taken = new Set(sections.flatMap(({ heading }) => heading?.label ?? []));
   if (!opens) taken.add('start');
   const counts = new Map<string, number>();

@@ -1,3 +1,4 @@
+import { distance as editDistance } from 'fastest-levenshtein';
 import { InputError } from '#core/model';
 import { foldName, likelyName } from '../names';
 import t from '#texts/markdown-errors';
@@ -24,9 +25,20 @@ const SYNONYMS: readonly (readonly [tried: RegExp, ...names: string[]])[] = [
   [/^(newleader|elected|failover)$/, 'election'],
   [/^(error|rejected)$/, 'rejection', 'outcome'],
   [/^(quiz|question|prediction)$/, 'predict'],
-  [/^description$/, 'summary'],
-  [/^tags$/, 'keywords'],
+  [/^minisr$/, 'min.insync.replicas'],
 ];
+
+/** Whether a word is one of these with a slip of the hand, or stands for one. Any other word may be another program's. */
+export function isNearMiss(given: string, names: readonly string[]): boolean {
+  const word = foldName(given.slice(0, 60));
+  const lettersOf = (text: string) => text.split('').sort().join('');
+  const [, ...meant] = SYNONYMS.find(([tried]) => tried.test(word)) ?? [];
+  return names.some((name) => {
+    const own = foldName(name);
+    const isTypo = editDistance(word, own) <= (own.length > 8 ? 2 : 1);
+    return isTypo || lettersOf(word) === lettersOf(own) || meant.includes(name);
+  });
+}
 
 /** The error for a name that is none of these, with the nearest one, or else with a list. */
 export function unknownName(

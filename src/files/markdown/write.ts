@@ -6,17 +6,22 @@ import { lessonStepsOf } from '#lessons/check';
 import { without } from '#lessons/edit';
 import { LESSON_PARTS, lessonSchema } from '#lessons/lesson-schema';
 import type { LessonStep, Scenario } from '#lessons/scenario';
+import { leavesStage, type SlideKind } from '#lessons/slide';
 import type { Fields } from '#core/fields';
 import { writeCommand } from './commands';
 import { writePrediction } from './prediction';
 import { markdownOf } from './prose';
-import { CHALLENGE_WAIT_MS, HEAD_FIELDS, readMarkdown } from './read';
+import { HEAD_FIELDS } from './front-matter';
+import { NO_STEP, slugOf, writeHeading } from './heading';
+import { definitionOf } from './pictures';
+import { CHALLENGE_WAIT_MS, readMarkdown } from './read';
 import { readValidLine } from './read-line';
-import { NO_STEP, slugOf } from './sections';
 import { settingsFor } from './settings';
+import { NO_COMMAND } from './steps';
 import { tryItFields } from './try-it';
 import { quoted } from './words';
 import { readsBack, writeLine } from './write-line';
+import { fenced, writeShown } from './write-shown';
 import { nodeValueOf, writeYaml } from './write-yaml';
 
 const { entries } = lessonSchema;
@@ -40,8 +45,16 @@ export function writeMarkdown(lesson: Scenario): string {
     frontMatterOf(lesson, inSteps),
     ...sectionsOf(lesson, inSteps),
     ...endingOf(lesson),
+    ...(lesson.lessons ?? []).map(carriedBlock),
+    ...Object.entries(lesson.pictures ?? {}).map(([name, data]) => definitionOf(name, data)),
   ];
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+function carriedBlock(lesson: Scenario): string {
+  const isPlain = /^[\w.-]+$/.test(lesson.id);
+  const text = writeMarkdown(isPlain ? { ...lesson, id: 'lesson' } : lesson);
+  return fenced(isPlain ? `lesson ${lesson.id}` : 'lesson', text.trimEnd().split('\n'));
 }
 
 function frontMatterOf(lesson: Scenario, inSteps: InSteps): string {
@@ -69,26 +82,43 @@ function frontMatterOf(lesson: Scenario, inSteps: InSteps): string {
   return ['---', ...writeYaml(fields), '---'].join('\n');
 }
 
-function sectionsOf({ start, steps }: Scenario, inSteps: InSteps): readonly string[] {
-  const parts = [...sectionOf([], start, inSteps)];
+function sectionsOf(lesson: Scenario, inSteps: InSteps): readonly string[] {
+  const { start, steps } = lesson;
+  const parts = [...sectionOf([], start, lesson, inSteps)];
   let from = 0;
   for (const [at, { beat, question }] of steps.entries()) {
-    if ((beat ?? question) === undefined && at < steps.length - 1) continue;
-    parts.push(...sectionOf(steps.slice(from, at + 1), beat, inSteps));
+    const isLast = at === steps.length - 1 || runsNothing(steps[at + 1]);
+    if ((beat ?? question) === undefined && !isLast) continue;
+    parts.push(...sectionOf(steps.slice(from, at + 1), beat, lesson, inSteps));
     from = at + 1;
   }
   return parts;
 }
 
+/** Whether this is a slide, a replay or an include, whose command the reader adds. */
+function runsNothing(entry: LessonCommand | undefined): boolean {
+  if (entry?.beat === undefined || entry.question !== undefined) return false;
+  return leavesStage(entry.beat) && isEqual(entry.command, NO_COMMAND);
+}
+
 function sectionOf(
   entries: readonly LessonCommand[],
   step: LessonStep | undefined,
+  { pictures = {}, lessons = [] }: Scenario,
   { checks, breaks }: InSteps,
 ): readonly string[] {
+  const commands = entries.filter((entry) => !runsNothing(entry));
+  const shown =
+    step &&
+    writeShown(step, {
+      hasCommands: commands.length > 0,
+      pictureNames: Object.keys(pictures),
+      carriedIds: lessons.map(({ id }) => id),
+    });
   const question = entries.at(-1)?.question;
   const prediction = question && writePrediction(question);
   const lines = [
-    ...entries.map(({ command }) => writeCommand(command)),
+    ...commands.map(({ command }) => writeCommand(command)),
     ...checks
       .filter(({ after }) => after === step?.label)
       .map(({ expect }) => `expect ${lineOf(LESSON_PARTS.expectation, expect)}`),
@@ -98,10 +128,10 @@ function sectionOf(
       : []),
   ];
   return [
-    step === undefined ? `## ${NO_STEP}` : headingOf(step),
+    step === undefined ? `## ${NO_STEP}` : headingOf(step, shown?.slide ?? null),
     fenced('run', lines),
     prediction ? fenced(prediction.info, prediction.lines) : '',
-    markdownOf(step?.text ?? ''),
+    ...(shown?.parts ?? []),
   ];
 }
 
@@ -142,10 +172,14 @@ function tryConfig(modelId: string, config: ClusterConfig): Fields {
   return settings === null ? { config } : { settings };
 }
 
-function headingOf({ name = '', label, text }: LessonStep): string {
+function headingOf({ name = '', label, text }: LessonStep, slide: SlideKind | null): string {
   // Without a label, the heading “Takeaway” would introduce the takeaway, and a heading without a text the block after it.
-  const isObvious = slugOf(name) === label && name !== '' && label !== 'takeaway' && text !== '';
-  return `## ${[markdownOf(name), isObvious ? '' : `{#${markdownOf(label)}}`].filter(Boolean).join(' ')}`;
+  const isObvious =
+    slugOf(name) === label &&
+    name !== '' &&
+    label !== 'takeaway' &&
+    (text !== '' || slide !== null);
+  return writeHeading(name, isObvious ? null : label, slide);
 }
 
 function lineOf(schema: v.GenericSchema<unknown, object>, value: object): string {
@@ -153,8 +187,4 @@ function lineOf(schema: v.GenericSchema<unknown, object>, value: object): string
   return line !== '' && readsBack(value, () => readValidLine(schema, line, ''))
     ? line
     : quoted(value);
-}
-
-function fenced(info: string, lines: readonly string[]): string {
-  return lines.length === 0 ? '' : ['```' + info, ...lines, '```'].join('\n');
 }

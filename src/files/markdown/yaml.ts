@@ -1,6 +1,6 @@
 /** The front matter, a Try it and a challenge are YAML, in which a line can stand for a command or a small object. */
 import * as v from 'valibot';
-import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import { InputError } from '#core/model';
 import { anyCommand } from '#models/command-schema';
 import { isObject } from '#core/fields';
@@ -10,7 +10,7 @@ import { readField, shapeOf } from '../normalize';
 import { readCommand } from './commands';
 import { alternativesOf, bare, lineFieldsOf, lineName } from './line-shape';
 import t from '#texts/markdown-errors';
-import { joined } from './prose';
+import { joined } from './spans';
 import { quantityOf } from './quantity';
 import { checkUnit, readLine } from './read-line';
 import { errorAt, readingLine, type FieldLines, type Line } from './source-lines';
@@ -28,6 +28,9 @@ export interface Node {
 const TEXT_KEYS =
   /^(title|summary|question|explanation|label|outcomelabel|name|headline|task|hint|success|nudge|transition|text)$/;
 const PAIR = /^( *(?:- +)?)([\w.\\-]+) *(?:[:：=] *|:$)(.*)$/;
+/** An alias repeats a value, so a few of them could make a small text very large. */
+const ALIASES_MAX = 100;
+const NODES_MAX = 10_000;
 
 /** Throws FileError. `line` is that of the block's start. */
 export function readYaml(lines: readonly Line[], line: number): Node {
@@ -37,14 +40,25 @@ export function readYaml(lines: readonly Line[], line: number): Node {
     (lines[0]?.line ?? line) + counter.linePos(offset).line - 1;
   const deep = lines.find((each) => / {200}|[[{][[{ ]{60}|(- ){30}/.test(each.text));
   if (deep !== undefined) throw errorAt(deep.line, t().notYaml);
-  const { contents, errors } = parseDocument(text, {
+  const document = parseDocument(text, {
     lineCounter: counter,
     uniqueKeys: false,
     prettyErrors: false,
   });
+  const { contents, errors } = document;
+  let [nodes, aliases] = [0, 0];
   if (errors[0] !== undefined)
     throw errorAt(Math.min(lineAt(errors[0].pos[0]), lines.at(-1)?.line ?? line), t().notYaml);
   const nodeOf = (yaml: unknown, at: number, depth: number): Node => {
+    nodes += 1;
+    if (aliases > ALIASES_MAX || (aliases > 0 && nodes > NODES_MAX))
+      throw errorAt(at, t().tooManyAliases);
+    if (isAlias(yaml)) {
+      aliases += 1;
+      const target = yaml.resolve(document);
+      if (target === undefined) throw errorAt(at, t().unknownAlias(yaml.source.slice(0, 40)));
+      return nodeOf(target, at, depth + 1);
+    }
     const parts = new Map<string, Node>();
     if (yaml === null || isScalar(yaml)) return { line: at, value: yaml?.value ?? null, parts };
     if (depth > DEPTH_MAX || !(isMap(yaml) || isSeq(yaml))) throw errorAt(at, t().notYaml);
