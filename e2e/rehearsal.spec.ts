@@ -22,8 +22,8 @@ test('after a rehearsal, both windows show what Present was pressed for @rest', 
   const presenter = await openPresenterWindow(simulator);
   await expect(stepNumber(presenter.page)).toHaveText(/^Step 1 of/);
   for (const [id, from, heading, step] of [
-    ['talk-5', /^Present$/, 'Kafka replication in five minutes', /^Step 1 of/],
-    ['talk-5', /^Present$/, 'Kafka replication in five minutes', /^Step 1 of/],
+    ['talk-5', /^Present$/, 'An overview of Kafka replication', /^Step 1 of/],
+    ['talk-5', /^Present$/, 'An overview of Kafka replication', /^Step 1 of/],
     ['talk-15', /^Present from 2,/, 'Committing a record', /^Step 2 of/],
   ] as const) {
     await simulator.press('PageDown', 2);

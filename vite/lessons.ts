@@ -8,7 +8,7 @@ import type * as Compiler from '#content/compiler/compile';
 import { englishPathOf } from '#scripts/texts/lesson-path';
 
 const DOCUMENT =
-  /^(.*[\\/]src[\\/](?:content[\\/](?!essay)|locales[\\/].+[\\/]lessons[\\/]).*\.md)(?:\?(.*))?$/;
+  /^(.*[\\/]src[\\/](?:content[\\/](?!essay)|locales[\\/].+[\\/](?:lessons|talks)[\\/]).*\.md)(?:\?(.*))?$/;
 
 let compiler: Promise<typeof Compiler> | undefined;
 
@@ -36,7 +36,7 @@ async function loadCompiler(): Promise<typeof Compiler> {
   }
 }
 
-/** Turns the documents of the built-in lessons into data. A mistake in one fails the build, with its line. */
+/** Turns the documents of the built-in lessons and talks into data. A mistake in one fails the build, with its line. */
 export function lessons(): Plugin {
   return {
     name: 'lessons',

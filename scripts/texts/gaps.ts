@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { COURSE } from '#content/course/order';
+import { TALK_IDS } from '#content/talks/ids';
 import { LANGUAGES, type Language } from '#i18n/languages';
 import { idOf, LOCALES, readMessages, type Message } from './catalogues.ts';
 
@@ -23,7 +24,12 @@ export function gapsOf(root: string, language: Language): Gaps {
   const translated = readMessages(root, language, LANGUAGES[language].tag);
   const englishTexts = new Map(english.map((message) => [idOf(message), message.text]));
   const translatedIds = new Set(translated.map(idOf));
-  const documents = ['glossary.md', 'essay.md', ...COURSE.map((id) => `lessons/${id}.md`)];
+  const documents = [
+    'glossary.md',
+    'essay.md',
+    ...COURSE.map((id) => `lessons/${id}.md`),
+    ...TALK_IDS.map((id) => `talks/${id}.md`),
+  ];
   return {
     english,
     missing: english.filter((message) => !translatedIds.has(idOf(message))),

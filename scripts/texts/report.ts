@@ -35,8 +35,8 @@ function overview(language: Language, gaps: Gaps): readonly string[] {
   ];
 }
 
-function mistakesInLessons(language: Language): readonly string[] {
-  const folder = resolve(LOCALES, language, 'lessons');
+function mistakesIn(language: Language, kind: 'lessons' | 'talks'): readonly string[] {
+  const folder = resolve(LOCALES, language, kind);
   const names = existsSync(folder)
     ? readdirSync(folder).filter((name) => !name.startsWith('.'))
     : [];
@@ -66,7 +66,11 @@ function report(code: string | undefined, file: string | undefined): readonly st
       `There is no translation “${code}”. Use one of ${TRANSLATED.join(', ')}, or add a line to src/i18n/languages.ts.`,
     );
   const gaps = gapsOf('.', language);
-  const mistakes = [...gaps.obsolete.map(obsoleteWarning), ...mistakesInLessons(language)];
+  const mistakes = [
+    ...gaps.obsolete.map(obsoleteWarning),
+    ...mistakesIn(language, 'lessons'),
+    ...mistakesIn(language, 'talks'),
+  ];
   if (mistakes.length > 0) process.exitCode = 1;
   if (file === undefined)
     return [...overview(language, gaps), ...mistakes.map((each) => `\n${each}`)];

@@ -1,4 +1,5 @@
-import { readyMadeTalk, readyMadeTalks } from '#content/talks/talks';
+import { TALK_IDS } from '#content/talks/ids';
+import { talkLoaders } from '#content/talks/loaders';
 import { writeLesson } from '#files/lesson-format';
 import { linkRouteOf } from '#files/link-route';
 import { readAs } from '#files/read-file';
@@ -7,7 +8,7 @@ import { writePlaylist } from '#files/write-playlist';
 import { lessonIn } from '#worker/lessons/file-problems';
 import { shareCodeOf } from '#worker/links/write-link';
 import { writeRunFile, unstoredRun } from '#worker/runs/run-file';
-import { slidesLosingLinks, withPublicLinks } from '#files/slide-link';
+import { lessonWithPublicLinks, slidesLosingLinks, withPublicLinks } from '#files/slide-link';
 import { series } from '#i18n/words';
 import { siteUrlOf } from '#site/document';
 import t from '#texts/slides';
@@ -24,9 +25,7 @@ import { CliError, type Context } from './subcommand';
 
 /** The ids of the ready-made talks, as a list in a sentence. */
 export function talkIds(): string {
-  return readyMadeTalks(() => [])
-    .map(({ id }) => id)
-    .join(', ');
+  return TALK_IDS.join(', ');
 }
 
 /** What an argument of `isrscope export` stands for. A user's lessons and runs are replayed, so that they are known to open. Throws CliError. */
@@ -34,9 +33,8 @@ export async function exportSubjectOf(arg: string, context: Context): Promise<Ex
   const route = linkRouteOf(arg);
   const talk = existsSync(arg)
     ? undefined
-    : readyMadeTalk(route?.page === 'playlists' ? route.id : arg);
-  if (talk !== undefined)
-    return { kind: 'ready-made-talk', title: talk.playlist.title, id: talk.id };
+    : await talkLoaders.get(route?.page === 'playlists' ? route.id : arg)?.();
+  if (talk !== undefined) return { kind: 'ready-made-talk', title: talk.title, id: talk.id };
   if (/^talk[\w-]*$/.test(arg) && !existsSync(arg))
     throw new CliError(
       `There is no file and no talk “${arg}”. The ready-made talks are ${talkIds()}.`,
@@ -72,7 +70,10 @@ async function subjectOf(playable: Playable, context: Context): Promise<ExportSu
     const code = playable.link && (await shareCodeOf(linkContentOf(playable, track), track, frame));
     return { kind: 'run', title, modelId, text, shareCode: code ?? undefined };
   }
-  const lesson = lessonIn(playable, track);
+  const lesson = lessonWithPublicLinks(
+    lessonIn(playable, track),
+    siteUrlOf(process.env['SITE_URL']),
+  );
   return {
     kind: 'lesson',
     title: lesson.title,

@@ -1,9 +1,14 @@
 /** A stored talk or a playlist file as a document. Each item becomes one step. */
 import { modelOf } from '#models/index';
+import { LESSON_MINUTES_MAX } from '#lessons/lesson-limits';
 import { isSlide, slideOf, type Playlist, type PlaylistItem } from '#lessons/playlist';
 import type { Block, LessonStep, Scenario } from '#lessons/scenario';
 
-export function documentOfPlaylist({ title, items }: Playlist): Scenario {
+/** `lessons` are those that a playlist's file carries, and `minutes` is the planned length. */
+export function documentOfPlaylist(
+  { title, items, lessons = [] }: Playlist & Pick<Scenario, 'lessons'>,
+  minutes: number | null = null,
+): Scenario {
   const pictures: Record<string, string> = {};
   const [start = { label: 'start', text: '' }, ...later] = items.map((item, at) =>
     stepOf(item, `step-${at + 1}`, pictures),
@@ -14,6 +19,7 @@ export function documentOfPlaylist({ title, items }: Playlist): Scenario {
     chapter: 'My lessons',
     title,
     summary: '',
+    ...(minutes !== null && { minutes: Math.min(minutes, LESSON_MINUTES_MAX) }),
     modelId: 'kafka',
     config: modelOf('kafka').defaultConfig,
     opensAt: start.label,
@@ -22,6 +28,7 @@ export function documentOfPlaylist({ title, items }: Playlist): Scenario {
     checks: [],
     breaks: [],
     ...(Object.keys(pictures).length > 0 && { pictures }),
+    ...(lessons.length > 0 && { lessons }),
   };
 }
 
@@ -37,5 +44,10 @@ function stepOf(item: PlaylistItem, label: string, pictures: Record<string, stri
     pictures[name] = block.data;
     return { of: 'picture', name, description: block.description };
   });
-  return { ...step, name: heading, slide: kind, ...(blocks.length > 0 && { blocks }) };
+  return {
+    ...step,
+    ...(heading !== '' && { name: heading }),
+    slide: kind,
+    ...(blocks.length > 0 && { blocks }),
+  };
 }

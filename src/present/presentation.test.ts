@@ -12,7 +12,7 @@ import { subjectOf } from './what-if-subject';
 import { createRunContext } from '#app/run/context';
 import { createUiContext } from '#app/ui/context';
 import { scenarios } from '#content/catalogue';
-import { readyMadeTalks } from '#content/talks/talks';
+import { readyMadeTalks } from './playlists/ready-made';
 import { isSlide, type PlaylistPosition } from '#lessons/playlist';
 
 const presentations: Presentation[] = [];
@@ -197,7 +197,7 @@ async function course(playlist: PlaylistPosition | null) {
 }
 
 test('a talk shows each of its slides, and each step with its whole narration, in both directions', async () => {
-  const playlist = readyMadeTalks(() => [])[0]?.playlist ?? { title: '', items: [] };
+  const playlist = (await readyMadeTalks())[0]?.playlist ?? { title: '', items: [] };
   const { session, presentation, go } = await course({ playlist, item: 0 });
   const { navigation } = presentation;
   for (const direction of [1, -1] as const) {

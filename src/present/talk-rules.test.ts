@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { ARTBOARDS } from '#app/drawing/layout';
 import { pictureOf } from '#app/drawing/parts';
 import { scenarios } from '#content/catalogue';
-import { readyMadeTalks } from '#content/talks/talks';
+import { readyMadeTalks } from './playlists/ready-made';
 import { defined } from '#core/testing/defined';
 import { firstSentence } from '#i18n/words';
 import { lessonStepsOf } from '#lessons/check';
@@ -13,7 +13,7 @@ import { isStep, type PlaylistItem } from '#lessons/playlist';
 import { presentedArtboard, PROJECTOR_STAGE } from './layout/audience-view';
 import { talk, useTalkClock } from './testing/talk';
 
-const TALKS = readyMadeTalks(() => []);
+const TALKS = await readyMadeTalks();
 const SLIDE = { slide: 'section', heading: 'Pause', text: '', note: '' } as const;
 const LESSON = 'follower-rejoins-the-isr';
 

@@ -1,3 +1,4 @@
+import { talkLoaders } from '#content/talks/loaders';
 import type { FrameIndex } from '#core/ids';
 import type { Exercise } from '#lessons/exercise';
 import type { Grader } from '#lessons/grading';
@@ -52,7 +53,7 @@ export class Simulation {
     const scenarios = new Scenarios(
       options.scenarios,
       () => repository.store?.keyValue ?? null,
-      figureLoaders,
+      new Map([...figureLoaders, ...talkLoaders]),
     );
     const repository: RunRepository = new RunRepository(scenarios);
     const exerciseIds = exercises.map(({ id }) => id);

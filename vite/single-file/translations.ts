@@ -7,7 +7,7 @@ import { scriptOf } from './script.ts';
 
 /** The id of a translated catalogue, lesson or document. One of the groups is its language. */
 const TRANSLATION =
-  /\/generated\/translations\/([\w-]+)\/.*|\/src\/locales\/([\w-]+)\/lessons\/.*|virtual:\w+\.([\w-]+)$/;
+  /\/generated\/translations\/([\w-]+)\/.*|\/src\/locales\/([\w-]+)\/(?:lessons|talks)\/.*|virtual:\w+\.([\w-]+)$/;
 const ENTRY = 'translations-entry';
 
 /** The translations that the page or a worker imports, by their keys in the script. */

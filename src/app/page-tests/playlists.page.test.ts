@@ -164,7 +164,7 @@ test('an HTML file has the notes only if they are ticked in this dialog', async 
   }
 });
 
-test('an item that this version does not have is named, and is not presented', async () => {
+test('an item that this version does not have says so, and the rest can be presented and exported', async () => {
   const items = ['waits', 'gone'].map((label) => ({
     modelId: 'kafka',
     scenarioId: 'slow-follower',
@@ -174,10 +174,12 @@ test('an item that this version does not have is named, and is not presented', a
   localStorage.setItem('isrscope.playlist/1/p-old', text);
   await open('#/playlists/p-old');
   await expectText(
-    document.body,
-    'Step 2 cannot be presented: beat: the scenario “slow-follower” has no step “gone”',
+    'playlist-items',
+    /gone.*The lesson no longer has this step, so the talk leaves it out/,
   );
-  expect(await button('Present')).toBeDisabled();
+  expect(textOf(document.body)).not.toContain('beat');
+  expect(await button('Present')).toBeEnabled();
+  await button('Export…');
 });
 
 test('slides are added and edited, travel in a link, and stay plain text @full', async () => {
@@ -186,7 +188,7 @@ test('slides are added and edited, travel in a link, and stay plain text @full',
   expect(await field('Heading of slide 1')).toHaveFocus();
   await click(button('Summary slide'));
   await fill(field('Heading of slide 7'), '');
-  await expectText(document.body, 'Slide 7 cannot be presented: heading: is missing');
+  await expectText(document.body, 'Slide 7 cannot be presented. Check the field “Heading”');
   await fill(field('Heading of slide 7'), '<i>Sum</i>');
   await fill(field('Text of slide 7'), '**One**\n<img src=x>');
   await click(field('with my notes'));
@@ -259,7 +261,7 @@ test('a ready-made talk is presented in one click, and its copy can be edited @f
   await click(link('Choose a talk'));
   await click(button('Present the 5-minute talk'));
   await expect.poll(() => location.hash).toBe('#/kafka/how-a-record-is-committed/0');
-  await expectText('slide', /^Kafka replication in five minutes/);
+  await expectText('slide', /^An overview of Kafka replication/);
   await press('PageDown');
   await expectText('slide', /^Committing a record/);
   await press('PageDown');

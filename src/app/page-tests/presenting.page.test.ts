@@ -73,7 +73,7 @@ test('a reload before a talk’s next run has opened resumes at the slide on scr
   fireEvent.click(await button('Present'));
   await tick();
   await reload();
-  await expectText('slide', /^Kafka replication in five minutes/);
+  await expectText('slide', /^An overview of Kafka replication/);
   fireEvent.keyDown(document.body, { key: 'End' });
   await reload();
   await expectText('slide', /^What to remember/);

@@ -1,7 +1,6 @@
 import type { Component } from 'svelte';
 import type { Source } from '#files/read-file';
 import { registerTools, type Tool } from '#input/tool';
-import type { PlaylistSlide } from '#lessons/playlist';
 import type { Chunk } from '../ui/chunk.svelte';
 import type { Input } from '../ui/file-opener';
 import type { ContentRoute } from '../ui/routes/content-route';
@@ -20,7 +19,6 @@ export interface PageTool extends Tool {
   readonly listings?: () => readonly Listing[];
   readonly search?: Chunk<ToolSearch>;
   readonly loadOpener?: () => Promise<ToolOpener>;
-  readonly loadTalkEnding?: () => Promise<TalkEnding>;
   /** Loads the kinds of data that the tool keeps in `savedWork`, so that they are included in the user's work file. */
   readonly loadWorkKinds?: () => Promise<readonly WorkKind[]>;
   /** Loads the root of an embed of this route; null if the tool has none. */
@@ -74,9 +72,6 @@ export interface ToolOpener {
   /** A function that opens a file, for each of the tool's `fileKinds`. Each may throw FileError. */
   readonly files: Readonly<Record<string, (source: Source) => void>>;
 }
-
-/** The slides that follow the summary of a ready-made talk. */
-export type TalkEnding = (talkId: string) => readonly PlaylistSlide[];
 
 let registered: readonly PageTool[] = [];
 

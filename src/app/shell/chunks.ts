@@ -1,5 +1,4 @@
 import type { Component } from 'svelte';
-import { withTalkEndings } from '#present/playlists/talk-endings';
 import type { WindowProps } from '#present/window-props';
 import { pageTools } from '../run/page-tool';
 import { Chunk } from '../ui/chunk.svelte';
@@ -18,7 +17,7 @@ export const presentationViews: Record<
 
 type PageChunk = Chunk<{ default: Component<SitePageProps> }>;
 
-const contentPage: PageChunk = new Chunk(() => withTalkEndings(import('./ContentPage.svelte')));
+const contentPage: PageChunk = new Chunk(() => import('./ContentPage.svelte'));
 
 const sitePages: Partial<Record<ContentRoute['page'], PageChunk>> = {
   home: new Chunk(() => import('./HomePage.svelte')),

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { getAbortSignal } from 'svelte';
   import t from '#texts/playlist';
   import { isLinkCode } from '#files/link-code';
   import { ACCEPTED_FILES, getFileOpener } from '#app/ui/file-opener';
@@ -9,11 +10,12 @@
   import SharedPlaylist from './SharedPlaylist.svelte';
   import ReadyMadeTalk from './ReadyMadeTalk.svelte';
   import TalkList from './TalkList.svelte';
-  import { readyMadeTalks } from '#content/talks/talks';
+  import { isTalkId } from '#content/talks/ids';
+  import LoadFailure from '#app/ui/LoadFailure.svelte';
   import type { TalkStart } from '#lessons/playlist';
   import { getRunContext } from '#app/run/context';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
-  import { toolSlides } from './talk-endings';
+  import { readyMadeTalks, type Talk } from './ready-made';
 
   /** The ready-made talks and the user's playlists, or one of them, or a playlist from a link. */
   const {
@@ -27,7 +29,19 @@
   const openFiles = getFileOpener();
   const { catalogue } = $derived(session);
   const open = $derived(id === null ? null : playlistStore.find(id));
-  const talk = $derived(readyMadeTalks(toolSlides).find((each) => each.id === id));
+  /** Null while they load, and empty if they could not be loaded. */
+  let talks = $state.raw<readonly Talk[] | null>(null);
+  const talk = $derived(talks?.find((each) => each.id === id));
+
+  // The talks load again in another language.
+  $effect(() => {
+    const signal = getAbortSignal();
+    void readyMadeTalks()
+      .catch(() => [])
+      .then((loaded) => {
+        if (!signal.aborted) talks = loaded;
+      });
+  });
 
   function goTo(next: string): void {
     location.hash = `#/playlists/${next}`;
@@ -48,7 +62,7 @@
 </script>
 
 <div class="stack loose">
-  {#if catalogue === null || savedWork.isLoading}
+  {#if catalogue === null || savedWork.isLoading || talks === null}
     <p role="status">{t().loading}</p>
   {:else if talk !== undefined}
     <ReadyMadeTalk {talk} {catalogue} {onpresent} oncopied={goTo} />
@@ -61,12 +75,16 @@
       <PlaylistEditor {onpresent} {catalogue} id={open.id} playlist={open.playlist} />
     {/key}
   {:else}
-    {#if id !== null && open === null}
+    {#if id !== null && open === null && !isTalkId(id)}
       <p class="error" role="alert">
         {t().notFound(id)}
       </p>
     {/if}
-    <TalkList {catalogue} {onpresent} />
+    {#if talks.length === 0}
+      <LoadFailure />
+    {:else}
+      <TalkList {talks} {catalogue} {onpresent} />
+    {/if}
     <h2>{t().ownHeading}</h2>
     <p>
       {t().introduction}

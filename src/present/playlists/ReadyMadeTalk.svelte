@@ -6,7 +6,7 @@
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
   import { playlistStore } from './store.svelte';
-  import type { Talk } from '#content/talks/talks';
+  import type { Talk } from './ready-made';
 
   interface Props {
     readonly talk: Talk;

@@ -3,17 +3,20 @@
   import type { TalkStart } from '#lessons/playlist';
   import { lengthText, playlistProblem } from './labels';
   import t from '#texts/playlist';
-  import { readyMadeTalks } from '#content/talks/talks';
-  import { toolSlides } from './talk-endings';
+  import type { Talk } from './ready-made';
 
-  const { catalogue, onpresent }: { catalogue: Catalogue; onpresent: (from: TalkStart) => void } =
-    $props();
+  interface Props {
+    readonly talks: readonly Talk[];
+    readonly catalogue: Catalogue;
+    readonly onpresent: (from: TalkStart) => void;
+  }
+  const { talks, catalogue, onpresent }: Props = $props();
 </script>
 
 <section class="stack" aria-labelledby="talks-heading" data-testid="talks">
   <h2 id="talks-heading">{t().talksHeading}</h2>
   <ul class="cards">
-    {#each readyMadeTalks(toolSlides) as { id, minutes, playlist }, at (id)}
+    {#each talks as { id, minutes, playlist }, at (id)}
       <li class="card">
         <a href="#/playlists/{id}">
           <span class="fine">{t().talkName(minutes)}</span>

@@ -23,8 +23,9 @@ export function playlistMinutes(catalogue: Catalogue, { items }: Playlist): numb
     }
     const { scenarioId, beat, note } = item;
     const step = scenarioOf(catalogue, scenarioId)?.steps.find(({ label }) => label === beat);
-    const speaking = ((step?.letters ?? 0) + charactersOf(note)) / CHARACTERS_PER_SECOND;
-    const whole = speaking + STEP_SECONDS + (step?.isAsked === true ? QUESTION_SECONDS : 0);
+    if (step === undefined) return 0;
+    const speaking = (step.letters + charactersOf(note)) / CHARACTERS_PER_SECOND;
+    const whole = speaking + STEP_SECONDS + (step.isAsked ? QUESTION_SECONDS : 0);
     // The audience chooses one of a decision's consequences.
     return whole / (decision?.choices.length ?? 1);
   });

@@ -1,15 +1,17 @@
-import { readyMadeTalks } from '#content/talks/talks';
+import { isTalkId } from '#content/talks/ids';
 import { writeLesson } from '#files/lesson-format';
 import { isLinkCode } from '#files/link-code';
 import type { Playlist } from '#lessons/playlist';
+import { isUserLessonId } from '#lessons/user-lesson';
 import { documentOfPlaylist } from '#migrations/talk-document';
 import type { Session } from '#app/run/session.svelte.ts';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 import { playlistProblem, problemText } from './labels';
 import { linkedPlaylist } from './linked-playlist';
+import { playlistMinutes } from './duration';
+import { readyMadeTalk } from './ready-made';
 import t from '#texts/playlist';
 import { playlistStore } from './store.svelte';
-import { toolSlides } from './talk-endings';
 
 /** The talk, the saved playlist or the link's playlist that a URL names; or a sentence on why it cannot be shown. */
 export async function playlistToShow(session: Session, id: string): Promise<Playlist | string> {
@@ -17,7 +19,7 @@ export async function playlistToShow(session: Session, id: string): Promise<Play
   await savedWork.settled();
   const found = isLinkCode(id)
     ? await linkedPlaylist(session, id, { keep: false })
-    : (readyMadeTalks(toolSlides).find((talk) => talk.id === id) ?? playlistStore.find(id));
+    : ((await readyMadeTalk(id)) ?? playlistStore.find(id));
   if (found === null) return t().notFound(id);
   const { playlist } = found;
   if (playlist === null) {
@@ -27,14 +29,24 @@ export async function playlistToShow(session: Session, id: string): Promise<Play
   return (session.catalogue && playlistProblem(session.catalogue, playlist)) ?? playlist;
 }
 
-/** The talk that a URL names, as a scenario that the worker can open; or a sentence on why it cannot be shown. Rejects with RejectedRequest. */
+/** The talk or the user's lesson that a URL names, as a scenario that the worker can open; or a sentence on why it cannot be shown. Rejects with RejectedRequest. */
 export async function talkDocument(
   session: Session,
   id: string,
 ): Promise<{ readonly scenarioId: string } | string> {
+  if (isTalkId(id) || isUserLessonId(id)) return { scenarioId: id };
+  if (session.catalogue === null) await session.refreshCatalogue();
   const playlist = await playlistToShow(session, id);
   if (typeof playlist === 'string') return playlist;
-  const text = writeLesson(documentOfPlaylist(playlist));
-  const added = await session.request({ type: 'addLesson', text, name: null, keep: false });
+  const { catalogue } = session;
+  const minutes = catalogue && playlistMinutes(catalogue, playlist);
+  const text = writeLesson(documentOfPlaylist(playlist, minutes));
+  const added = await session.request({
+    type: 'addLesson',
+    text,
+    name: null,
+    keep: false,
+    isTalk: true,
+  });
   return { scenarioId: added.id };
 }

@@ -9,10 +9,18 @@ import {
   type PlaylistItem,
   type PlaylistSlide,
 } from '#lessons/playlist';
-import { problemOf } from '#files/playlist-problem';
+import { slideProblem } from '#files/playlist-problem';
 import t from '#texts/playlist';
 import type { Catalogue } from '#worker/protocol/index';
-import { knownScenarios, scenarioOf } from '#app/run/scenario-of';
+import { scenarioOf } from '#app/run/scenario-of';
+
+const SLIDE_FIELDS = {
+  heading: 'headingField',
+  text: 'textField',
+  code: 'codeField',
+  picture: 'descriptionField',
+  link: 'linkField',
+} as const;
 
 /** What is wrong with a field of an input, as one text: the field and the reason. */
 export function problemText({ field, reason }: { field: string; reason: string }): string {
@@ -39,10 +47,17 @@ export function itemName(catalogue: Catalogue, item: PlaylistItem): string {
   return steps.find(({ label }) => label === beat)?.name ?? beat;
 }
 
-/** What this version does not have of an item, as a sentence that names the field; null: nothing. */
+/** Why a presentation leaves out a step, or what a slide needs before it can be presented, as a sentence; null if nothing. */
 export function itemProblem(catalogue: Catalogue, item: PlaylistItem): string | null {
-  const problem = problemOf(item, knownScenarios(catalogue));
-  return problem === null ? null : t().problem(problem.field, problem.reason);
+  if (isSlide(item)) {
+    const problem = slideProblem(item);
+    return problem === null
+      ? null
+      : t().slideProblem(t()[SLIDE_FIELDS[problem.field]], problem.reason);
+  }
+  const scenario = scenarioOf(catalogue, item.scenarioId);
+  if (scenario === null) return t().lessonGone;
+  return scenario.steps.some(({ label }) => label === item.beat) ? null : t().stepGone;
 }
 
 /** What a decision slide lacks, as a sentence; null if nothing, and for any other item. */
@@ -54,13 +69,14 @@ export function decisionProblem(items: readonly PlaylistItem[], at: number): str
     : null;
 }
 
-/** Why a playlist cannot be presented, as a sentence; null if it can. */
+/** Why a playlist cannot be presented, as a sentence; null if it can. A step that is gone does not stop the others. */
 export function playlistProblem(catalogue: Catalogue, { items }: Playlist): string | null {
-  if (!items.some(isStep)) return t().addStepFirst;
+  const shown = items.filter((item) => isSlide(item) || itemProblem(catalogue, item) === null);
+  if (!items.some(isStep) || shown.length === 0) return t().addStepFirst;
   for (const [at, item] of items.entries()) {
+    if (!isSlide(item)) continue;
     const problem = itemProblem(catalogue, item) ?? decisionProblem(items, at);
-    if (problem === null) continue;
-    return (isSlide(item) ? t().fixSlideFirst : t().fixStepFirst)(at + 1, problem);
+    if (problem !== null) return t().fixSlideFirst(at + 1, problem);
   }
   return null;
 }

@@ -7,15 +7,13 @@ import { openTab } from '#worker/testing/worlds';
 import { lessonStepsOf } from '#lessons/check';
 import { isSlide, isStep } from '#lessons/playlist';
 import { playlistMinutes } from './duration';
-import { playlistProblem } from './labels';
+import { itemProblem, playlistProblem } from './labels';
 import { readPlaylist } from './playlist-file';
 import { writePlaylist } from '#files/write-playlist';
-import { readyMadeTalks } from '#content/talks/talks';
-import { toolSlides, withTalkEndings } from './talk-endings';
+import { readyMadeTalks } from './ready-made';
 
-beforeAll(async () => {
+beforeAll(() => {
   registerPageTools(PAGE_TOOLS);
-  await withTalkEndings(Promise.resolve());
 });
 
 afterEach(() => {
@@ -28,10 +26,14 @@ test.each(['en', 'zh'] as const)(
     const tab = openTab({ scenarios });
     await tab.ask({ type: 'language', language });
     const { catalogue } = await tab.ask({ type: 'catalogue' });
-    const talks = readyMadeTalks(toolSlides);
+    const talks = await readyMadeTalks();
     expect(talks.map(({ minutes }) => minutes)).toEqual([5, 15, 30, 45, 25, 20]);
     for (const { id, minutes, playlist } of talks) {
       expect(playlistProblem(catalogue, playlist), id).toBeNull();
+      expect(
+        playlist.items.flatMap((item) => itemProblem(catalogue, item) ?? []),
+        id,
+      ).toEqual([]);
       expect(Math.abs(playlistMinutes(catalogue, playlist) - minutes), id).toBeLessThanOrEqual(
         minutes * 0.1,
       );
@@ -41,8 +43,8 @@ test.each(['en', 'zh'] as const)(
   },
 );
 
-test('no talk goes backwards within a lesson', () => {
-  for (const { playlist } of readyMadeTalks(toolSlides)) {
+test('no talk goes backwards within a lesson', async () => {
+  for (const { playlist } of await readyMadeTalks()) {
     for (const { id, start, steps } of scenarios) {
       const used = playlist.items
         .filter(isStep)
@@ -54,8 +56,8 @@ test('no talk goes backwards within a lesson', () => {
   }
 });
 
-test('a talk on the course has a title, a section heading before each new cluster, and a summary', () => {
-  for (const { minutes, playlist } of readyMadeTalks(toolSlides).slice(0, 4)) {
+test('a talk on the course has a title, a section heading before each new cluster, and a summary', async () => {
+  for (const { minutes, playlist } of (await readyMadeTalks()).slice(0, 4)) {
     const kinds = playlist.items.map((item) => (isSlide(item) ? item.slide : item.scenarioId));
     const parts = kinds.filter((kind, at) => kind !== kinds[at - 1]);
     const lessons = [...new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId))];
@@ -80,8 +82,8 @@ test('a decision cannot be presented until each of its choices has a step', asyn
   expect(playlistProblem(catalogue, whole)).toBeNull();
 });
 
-test('no talk leaves the commit lesson before the producer has its acknowledgement', () => {
-  for (const { playlist } of readyMadeTalks(toolSlides)) {
+test('no talk leaves the commit lesson before the producer has its acknowledgement', async () => {
+  for (const { playlist } of await readyMadeTalks()) {
     const last = playlist.items
       .filter(isStep)
       .findLast(({ scenarioId }) => scenarioId === 'how-a-record-is-committed');
@@ -101,7 +103,7 @@ test.each([
         .filter(({ step }) => step.text.includes('still fenced'))
         .map(({ step }) => `${scenario.id} ${step.label}`),
     );
-    const gaps = readyMadeTalks(toolSlides).flatMap(({ id, playlist }) => {
+    const gaps = (await readyMadeTalks()).flatMap(({ id, playlist }) => {
       const steps = playlist.items.filter(isStep);
       return steps.flatMap(({ scenarioId, beat }, at) => {
         if (!stillFenced.includes(`${scenarioId} ${beat}`)) return [];
@@ -115,7 +117,7 @@ test.each([
       expect(notes, id).toMatch(proposed);
     }
 
-    const items = readyMadeTalks(toolSlides).find(({ id }) => id === 'talk-15')?.playlist.items;
+    const items = (await readyMadeTalks()).find(({ id }) => id === 'talk-15')?.playlist.items;
     expect(items).toContainEqual(
       expect.objectContaining({ scenarioId: 'follower-rejoins-the-isr', beat: 'proposed' }),
     );

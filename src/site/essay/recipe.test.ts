@@ -4,7 +4,6 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { plainText, type Block } from '#app/ui/documents/document';
 import { commandsOf, configOf, MORNING, NINE_DAYS, type BadDay } from '#content/essay/bad-days';
 import { KAFKA_DESIGN } from '#content/essay/design';
-import { inventPlaylist } from '#content/talks/invent-talk';
 import { defined } from '#core/testing/defined';
 import { loadLanguage } from '#i18n/load';
 import { choose, ENGLISH } from '#i18n/texts';
@@ -13,6 +12,7 @@ import { play } from '#models/kafka/testing/player';
 import { withBehaviour } from '#models/kafka/testing/search';
 import { rulesOf } from '#models/kafka/versions';
 import { openTrack } from '#models/load';
+import { readyMadeTalk } from '#present/playlists/ready-made';
 import { outcomeOf } from '#worker/essay/replay';
 
 const ENABLE_ELR =
@@ -79,7 +79,8 @@ describe.each([
     onTestFinished(() => {
       choose(ENGLISH);
     });
-    const { text, note, code = '' } = defined(inventPlaylist().items.findLast(isSlide));
+    const { playlist } = defined(await readyMadeTalk('talk-invent'));
+    const { text, note, code = '' } = defined(playlist.items.findLast(isSlide));
     expect(text).toContain('Kafka 4.1');
     expect(lossIn(note)).toBe(await lostOn('last-copy', '4.0'));
     expect(code).toMatch(ENABLE_ELR);

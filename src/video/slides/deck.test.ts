@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
-import { readyMadeTalks } from '#content/talks/talks';
+import { readyMadeTalks } from '#present/playlists/ready-made';
 import { DECK_SLIDES_MAX } from '#core/limits';
 import { defined } from '#core/testing/defined';
 import { firstSentence } from '#i18n/words';
@@ -19,7 +19,7 @@ import { tryItOf } from '#worker/protocol/run-kind';
 
 useTalkClock();
 
-const TALKS = readyMadeTalks(() => []);
+const TALKS = await readyMadeTalks();
 const PAUSE = { slide: 'section', heading: 'Pause', text: '', note: '' } as const;
 const LESSON = 'follower-leaves-the-isr';
 

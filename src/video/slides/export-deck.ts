@@ -6,7 +6,6 @@ import { saveFile } from '#app/run/run-files';
 import { addSubject } from '#app/features/single-file/open-subject';
 import { parseRoute } from '#app/ui/routes/route';
 import { playlistToShow } from '#present/playlists/find-playlist';
-import { withTalkEndings } from '#present/playlists/talk-endings';
 import t from '#texts/slides';
 import { slidesLosingLinks } from '#files/slide-link';
 import { supportOf } from '../export/support';
@@ -49,9 +48,9 @@ async function open(
   { session, simulator }: RunContext,
   subject: ExportSubject,
 ): Promise<DeckSubject> {
-  const { hash, talkId } = await withTalkEndings(addSubject(simulator, subject));
+  const { hash, talkId } = await addSubject(simulator, subject);
   await session.refreshCatalogue();
-  if (talkId !== undefined) {
+  if (talkId !== undefined && subject.kind !== 'lesson') {
     const playlist = await playlistToShow(session, talkId);
     if (typeof playlist === 'string') throw new Error(playlist);
     return { playlist };

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { scenarioLoaders } from '#content/scenario-loaders';
-import { readyMadeTalk } from '#content/talks/talks';
 import { readSubject, type ExportSubject } from '#files/single-file';
 import { EXPORTED_RUN } from '#files/testing/samples';
+import { readyMadeTalk } from '#present/playlists/ready-made';
 import { Session } from '../../run/session.svelte';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { htmlFileOf } from './html-file';
@@ -58,6 +58,6 @@ test('a subject names what is built in, and carries what is the user’s', async
   };
   const own = await subjectOfPlaylist(session, playlist, 'p-1');
   expect(own.kind === 'playlist' && own.text).toContain('"lessons"');
-  const talk = readyMadeTalk('talk-15')?.playlist ?? playlist;
+  const talk = (await readyMadeTalk('talk-15'))?.playlist ?? playlist;
   expect(await subjectOfPlaylist(session, talk, 'talk-15')).toEqual({ ...TALK, title: talk.title });
 });

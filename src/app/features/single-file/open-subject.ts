@@ -2,6 +2,7 @@ import { writeLesson } from '#files/lesson-format';
 import { linkCode } from '#files/link-code';
 import { readAs } from '#files/read-file';
 import type { ExportSubject } from '#files/single-file';
+import { isTalk } from '#lessons/document';
 import { playlistStore } from '#present/playlists/store.svelte.ts';
 import { withLessonIds } from '#present/playlists/carried-lessons';
 import { sendRequest, type Simulator } from '../../run/simulator';
@@ -13,7 +14,7 @@ const TALK_ID = 'p-file';
 
 export interface Opening {
   readonly hash: string;
-  /** The id of the talk that is presented at once. */
+  /** The id of the talk or the lesson that is presented at once. */
   readonly talkId?: string;
 }
 
@@ -32,7 +33,10 @@ export async function addSubject(simulator: Simulator, subject: ExportSubject): 
     case 'run': {
       const scenarioId =
         subject.shareCode ?? (await (subject.kind === 'run' ? linkCode : addLesson)(subject.text));
-      return { hash: scenarioHash({ ...subject, scenarioId, at: null }) };
+      const hash = scenarioHash({ ...subject, scenarioId, at: null });
+      const lesson =
+        subject.kind === 'lesson' && readAs('lesson', { text: subject.text, name: null });
+      return lesson && isTalk(lesson) ? { hash, talkId: scenarioId } : { hash };
     }
     case 'comparison':
       return { hash: subject.hash };

@@ -1,11 +1,13 @@
-import { readyMadeTalk } from '#content/talks/talks';
+import { isTalkId } from '#content/talks/ids';
+import { writeLesson } from '#files/lesson-format';
+import { readAs } from '#files/read-file';
 import type { ExportSubject } from '#files/single-file';
 import type { Playlist } from '#lessons/playlist';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { playlistFileOf } from '#present/playlists/carried-lessons';
 import type { RunInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
-import { withPublicLinks } from '#files/slide-link';
+import { lessonWithPublicLinks, withPublicLinks } from '#files/slide-link';
 import type { Session } from '../../run/session.svelte';
 import t from '#texts/share';
 import { RejectedRequest } from '../../run/simulator';
@@ -21,9 +23,11 @@ export async function subjectOfRun(session: Session, run: RunInfo): Promise<Expo
     const { id } = await session.request({ type: 'portableId', id: runId, frame: 0 });
     return { kind: 'run', title, modelId, text, shareCode: id ?? undefined };
   }
+  if (isTalkId(scenarioId)) return { kind: 'ready-made-talk', title, id: scenarioId };
   if (!isUserLessonId(scenarioId)) return { kind: 'scenario', title, modelId, scenarioId };
   const { text } = await session.request({ type: 'exportLesson', id: scenarioId });
-  return { kind: 'lesson', title, modelId, text };
+  const lesson = lessonWithPublicLinks(readAs('lesson', { text, name: null }), publicLink());
+  return { kind: 'lesson', title, modelId, text: writeLesson(lesson) };
 }
 
 /** Rejects with RejectedRequest. */
@@ -45,7 +49,7 @@ export async function subjectOfPlaylist(
   id: string | null,
 ): Promise<ExportSubject> {
   const { title } = playlist;
-  if (id !== null && readyMadeTalk(id) !== undefined) return { kind: 'ready-made-talk', title, id };
+  if (id !== null && isTalkId(id)) return { kind: 'ready-made-talk', title, id };
   const items = withPublicLinks(playlist.items, publicLink());
   return {
     kind: 'playlist',

@@ -1,19 +1,43 @@
-import { expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
+import { isDrillLink, talkLoaders } from '#content/talks/loaders';
 import { defined } from '#core/testing/defined';
+import { loadLanguage } from '#i18n/load';
+import { choose, ENGLISH } from '#i18n/texts';
+import { linesOf } from '#lessons/slide';
+import drillTexts from '#texts/drill-texts';
 import { Incident } from '../simulation/incident';
 import { truthOf, verdictOf } from '../simulation/verdict';
+import { DRILL_MINUTES } from '../tool';
 import { drillById } from './drills';
-import { drillSlide } from './drill-slide';
 
-test.each(['leaders-have-moved', 'under-replicated-at-night'] as const)(
-  'the note for %s names the broker of the linked variant, and its commands end the incident',
-  (id) => {
-    const { link, note } = drillSlide(id);
-    const [drill, variant] = defined(link).split('/').slice(2);
-    const incident = new Incident(defined(drillById(defined(drill))), defined(variant));
-    const truth = truthOf(incident);
-    expect(note.match(/broker \d/g)).toEqual(truth.brokers.map((broker) => `broker ${broker}`));
-    for (const command of note.split('\n').slice(1)) incident.enter(command);
-    expect(verdictOf(incident, truth).shortfalls).toEqual([]);
-  },
-);
+afterEach(() => {
+  choose(ENGLISH);
+});
+
+describe.each(['en', 'zh'] as const)('in %s', (language) => {
+  test.each([
+    ['talk-30', 'leaders-have-moved'],
+    ['talk-45', 'under-replicated-at-night'],
+  ] as const)(
+    '%s ends with the alert of %s, and its note solves the linked variant',
+    async (talkId, id) => {
+      choose(await loadLanguage(language));
+      const slide = defined((await defined(talkLoaders.get(talkId))()).steps.at(-1)?.beat);
+      const { blocks = [], notes = '' } = slide;
+      const link = defined(blocks.find((block) => block.of === 'link'));
+      const [, , linked, variant] = link.href.split('/');
+      expect([isDrillLink(link.href), linked]).toEqual([true, id]);
+
+      const drill = defined(drillById(id));
+      expect(blocks.find((block) => block.of === 'code')?.text).toContain(`${drill.alert} > 0`);
+      expect(linesOf(blocks)).toContain(drillTexts()[`${id}.note`]);
+
+      const incident = new Incident(drill, defined(variant));
+      const truth = truthOf(incident);
+      expect(notes.match(/broker \d/g)).toEqual(truth.brokers.map((broker) => `broker ${broker}`));
+      expect(notes).toContain(` ${DRILL_MINUTES} `);
+      for (const command of notes.split('\n').slice(1)) incident.enter(command);
+      expect(verdictOf(incident, truth).shortfalls).toEqual([]);
+    },
+  );
+});

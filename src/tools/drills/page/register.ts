@@ -26,7 +26,6 @@ export const drills: PageTool = {
     },
   ],
   Banner: AssignedChallenge,
-  loadTalkEnding: async () => (await translated(import('../content/drill-slide'))).drillSlides,
   loadWorkKinds: async () => (await translated(import('./homework/work-kinds'))).WORK_KINDS,
   loadEmbed: ({ page, id }) =>
     page === 'drills' && id !== null ? translated(import('./EmbeddedDrill.svelte')) : null,

@@ -1,0 +1,65 @@
+import { globSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readLessonFile } from '#files/lesson-file';
+import { textOfCode } from '#files/link-code';
+import { writeMarkdown } from '#files/markdown/write';
+import { readAs } from '#files/read-file';
+import { lessonStepsOf } from '#lessons/check';
+import { isSlide, slideLines } from '#lessons/playlist';
+import { linesOf, shownBlocks } from '#lessons/slide';
+import { documentOfPlaylist } from '#migrations/talk-document';
+
+/** The texts of all talks in a file, a link or a dump of storage. */
+async function talksIn(text: string): Promise<readonly string[]> {
+  const [, code] = /^\S*#\/playlists\/(\S+)\s*$/.exec(text) ?? [];
+  if (code !== undefined) return [await textOfCode(code)];
+  const texts = [text];
+  if (text.startsWith('{'))
+    JSON.parse(text, (_, value: unknown) => {
+      if (typeof value === 'string') texts.push(value);
+      return value;
+    });
+  return texts.filter((each) => /^{\s*"format": ?"isrscope-playlist\//.test(each));
+}
+
+const talks: { path: string; text: string }[] = [];
+for (const path of globSync('compatibility/data/*/*.{json,link.txt}'))
+  for (const text of await talksIn(readFileSync(path, 'utf8'))) talks.push({ path, text });
+
+test('the talks of files, links and storage are found', () => {
+  expect(talks.length).toBeGreaterThanOrEqual(28);
+});
+
+test.each(talks)('a talk in $path becomes a document that has all of it', async ({ text }) => {
+  const playlist = readAs('playlist', { text, name: null });
+  const document = documentOfPlaylist(playlist);
+  const { lesson } = await readLessonFile({ text: writeMarkdown(document), name: 'talk.md' });
+  expect(lesson).toEqual(document);
+
+  expect([lesson.title, lesson.lessons ?? []]).toEqual([playlist.title, playlist.lessons]);
+  const kept = lessonStepsOf(lesson).map(({ step }) => {
+    const { include, notes = '', slide, name } = step;
+    if (include) return [notes, include.scenario, include.from, include.to];
+    const blocks = shownBlocks(step.blocks ?? [], lesson);
+    const picture = blocks.find((block) => block.of === 'picture');
+    const code = blocks.find((block) => block.of === 'code')?.text;
+    const link = blocks.find((block) => block.of === 'link')?.href;
+    return [notes, slide, name, linesOf(blocks), code, link, picture?.data, picture?.description];
+  });
+  expect(kept).toEqual(
+    playlist.items.map((item) => {
+      if (!isSlide(item)) return [item.note, item.scenarioId, item.beat, item.beat];
+      const { note, slide, heading, code, link, picture } = item;
+      return [
+        note,
+        slide,
+        heading,
+        slideLines(item),
+        code,
+        link,
+        picture?.data,
+        picture?.description,
+      ];
+    }),
+  );
+});
