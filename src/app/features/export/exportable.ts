@@ -1,4 +1,5 @@
-import { readyMadeTalk } from '#content/talks/talks';
+import { isTalkId } from '#content/talks/ids';
+import { isDrillLink } from '#content/talks/loaders';
 import { stemOf } from '#i18n/file-name';
 import type { ComparisonInfo, ComparisonSource, RunInfo, StepInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
@@ -8,8 +9,7 @@ import { comparisonSubject, runSubject, type VideoSubject } from '#video/subject
 import type { ExportSubject } from '#files/single-file';
 import { slidesLosingLinks } from '#files/slide-link';
 import { series } from '#i18n/words';
-import { hasNotes, type PlaylistSlide } from '#lessons/playlist';
-import { toolSlides } from '#present/playlists/talk-endings';
+import { hasNotes, isSlide, type PlaylistSlide } from '#lessons/playlist';
 import t from '#texts/slides';
 import { fileStemOf } from '../../run/file-stem';
 import type { Session } from '../../run/session.svelte';
@@ -73,9 +73,11 @@ export async function talkToExport(session: Session, id: string): Promise<Export
   return {
     fileName: stemOf(playlist.title, 'talk'),
     saved: () => subjectOfPlaylist(session, playlist, id),
-    hasOwnNotes: readyMadeTalk(id) === undefined && hasNotes(playlist),
+    hasOwnNotes: !isTalkId(id) && hasNotes(playlist),
     deck: { playlist },
-    toolSlides: toolSlides(id),
+    toolSlides: playlist.items
+      .filter(isSlide)
+      .filter(({ link }) => isTalkId(id) && isDrillLink(link)),
     handout: `#/handout/${id}`,
   };
 }
