@@ -2,6 +2,8 @@
 
 /** Characters of a lesson file, with its pictures and the lessons that it carries. */
 export const LESSON_BYTES_MAX = 8 * 1024 * 1024;
+/** Characters of a lesson in Markdown, without its pictures. */
+export const LESSON_MARKDOWN_MAX = 1024 * 1024;
 /** Lines of a lesson in Markdown. */
 export const LESSON_LINES_MAX = 20_000;
 /** Commands of a lesson, and items of a list of record values. */
@@ -14,6 +16,8 @@ export const STEP_NAME_MAX = 60;
 export const BLOCK_TEXT_MAX = 10_000;
 /** Levels of a list below its first. */
 export const LIST_DEPTH_MAX = 8;
+/** The planned length of a presentation, in minutes. */
+export const LESSON_MINUTES_MAX = 600;
 /** Choices of a question. */
 export const CHOICES_MAX = 6;
 /** Steps that the editor proposes for a run. */

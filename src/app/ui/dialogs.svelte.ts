@@ -1,12 +1,11 @@
 import type { CommandType } from '#core/command';
+import type { ExportFormat } from '#files/export-formats';
 
 /** The result of an action that is too long for a toast. Each part is a sentence, and the list that it introduces. */
 export interface Report {
   readonly title: string;
   readonly parts: readonly { readonly text: string; readonly items: readonly string[] }[];
 }
-
-export type ExportFormat = 'html' | 'pptx' | 'pdf' | 'video' | 'picture' | 'handout';
 
 export type DialogRequest =
   | { readonly kind: 'keys' }
@@ -20,7 +19,13 @@ export type DialogRequest =
     }
   | { readonly kind: 'embed' }
   /** A link that the browser did not let the page copy. */
-  | { readonly kind: 'link'; readonly url: string; readonly canEmbed: boolean }
+  | {
+      readonly kind: 'link';
+      readonly url: string;
+      /** Set for a lesson with notes; null if they make it too large for a link. */
+      readonly urlWithNotes?: string | null;
+      readonly canEmbed: boolean;
+    }
   | { readonly kind: 'compare' }
   /** The open run's configuration, from which another run can be started. */
   | { readonly kind: 'configuration' }
