@@ -1,7 +1,6 @@
 import { SLIDE_LINK_MAX } from '#core/limits';
 import { opensElsewhere } from '#input/link-reach';
 import { isSlide, type PlaylistItem } from '#lessons/playlist';
-import { lessonStepsOf } from '#lessons/check';
 import { withEachStep } from '#lessons/document';
 import type { Block, Scenario } from '#lessons/scenario';
 
@@ -51,14 +50,16 @@ export function slidesLosingLinks(items: readonly PlaylistItem[], siteUrl: strin
     .map(({ heading }) => heading);
 }
 
-/** The same for the links in a lesson's blocks. */
+/** A lesson as an export has it, with only the links that others can open. */
 export function lessonWithPublicLinks(lesson: Scenario, siteUrl: string | null): Scenario {
   const withPublic = (block: Block): Block | [] => {
     if (block.of !== 'link') return block;
     const { link } = withPublicLink({ link: block.href }, siteUrl);
     return link === undefined ? [] : { ...block, href: link };
   };
-  return withEachStep(lesson, (step) =>
+  const own = withEachStep(lesson, (step) =>
     step.blocks === undefined ? step : { ...step, blocks: step.blocks.flatMap(withPublic) },
   );
+  const lessons = lesson.lessons?.map((carried) => lessonWithPublicLinks(carried, siteUrl));
+  return { ...own, ...(lessons && { lessons }) };
 }
