@@ -102,6 +102,8 @@ test('the next stop is played to, and a press on the way counts from that stop',
 test('a fault applies at the requested step even while its frames are loading', async () => {
   const { context, presentation, slow } = await room();
   for (let more = 0; more < 40; more += 1) await context.session.perform({ type: 'refreshIsr' });
+  presentation.followScreen();
+  await settled(presentation);
   slow.add('frames');
   presentation.jump(1);
   const { wanted } = context.session;
