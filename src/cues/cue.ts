@@ -37,6 +37,8 @@ export interface Way {
   readonly from: FrameIndex;
   /** Where the cue rests. */
   readonly frame: FrameIndex;
+  /** Where the audience left the run, if the cue goes back from there. A presentation rewinds from it. */
+  readonly leftAt?: FrameIndex;
   /** The parts of the movement, in order. Only the last can have the normal pace. */
   readonly legs: readonly Leg[];
 }

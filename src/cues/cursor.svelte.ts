@@ -36,10 +36,10 @@ export class Cursor<One extends Cue = Cue> {
     return cues.find(({ key }) => key === decision) ?? previous;
   }
 
-  /** The cue that a playhead in the document's own run has reached last. At one frame, a step comes before its question. */
+  /** The cue that a playhead in the document's own run has reached last. Only a press leads to a question. */
   reachedAt(frame: FrameIndex): One | undefined {
     const cues = this.cues();
-    const anchor = cues.findLast((cue) => cue.anchor <= frame)?.anchor;
+    const anchor = cues.findLast((cue) => cue.anchor <= frame && cue.kind !== 'question')?.anchor;
     return cues.find((cue) => cue.anchor === anchor);
   }
 

@@ -1,4 +1,5 @@
 /** The cues of a step that includes steps of another scenario. */
+import { DAY_LABELS, isFigureLesson } from '#content/essay/figure-lessons';
 import type { FrameIndex } from '#core/ids';
 import t from '#texts/present';
 import type { RunInfo, StepInfo } from '#worker/protocol/index';
@@ -17,7 +18,7 @@ interface Audience {
 export function includedCues(
   step: StepInfo,
   run: RunInfo,
-  { seen = run.steps[0]?.frame ?? 0, isConsequence }: Audience,
+  { seen = startOf(run), isConsequence }: Audience,
 ): readonly (StepCue | QuestionCue)[] | string {
   const { from, to } = step.include ?? {};
   const all = stopsOf(run);
@@ -35,11 +36,21 @@ export function includedCues(
   // Going back in a run plays only the step at which it arrives.
   const origin = Math.min(seen, before);
   const end = stops.at(-1);
+  const left = seen > origin && { leftAt: seen };
   if (step.text === null || end === undefined)
-    return stops.map((stop, at) => cueOfStop(run, stop, stops[at - 1]?.frame ?? origin));
-  const way = wayIn(run, origin, end.frame, { playsFrom: before });
+    return stops.map((stop, at) => ({
+      ...cueOfStop(run, stop, stops[at - 1]?.frame ?? origin),
+      ...(at === 0 && left),
+    }));
+  const way = { ...wayIn(run, origin, end.frame, { playsFrom: before }), ...left };
   const { name, text, blocks = [] } = step;
   return [{ kind: 'step', name, run, ...way, text, isRetold: true, blocks, answers: null }];
+}
+
+/** One of the essay's figures begins after the orders that it needs have been saved. */
+function startOf({ scenarioId, steps }: RunInfo): FrameIndex {
+  const first = isFigureLesson(scenarioId ?? '') ? DAY_LABELS.first : steps[0]?.label;
+  return steps.find(({ label }) => label === first)?.frame ?? 0;
 }
 
 /** An author may write a step's label, or the name that the story shows. */

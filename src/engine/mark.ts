@@ -45,7 +45,11 @@ export type Mark =
   | 'progressed'
   | 'fetch'
   | 'clock'
-  | 'routine';
+  | 'routine'
+  // These are steps of a document, and no events.
+  | 'slide'
+  | 'replay'
+  | 'include';
 
 export const FAULT_MARKS: readonly Mark[] = [
   'leaderless',

@@ -20,6 +20,7 @@
       <ComparisonSlide
         {...scene.compared}
         showsTitle={false}
+        name={cue.name}
         conclusion={cue.isOutcome ? cue.text : undefined}
         {width}
         {height}

@@ -61,10 +61,7 @@ export class PresentationNavigator {
     return isOpen ? stretch : { cues: [], range: { first: 0, last: lastFrame } };
   });
   /** Whether a question is on screen, or is being played to. */
-  readonly asking: boolean = $derived.by(
-    () =>
-      this.cue?.kind === 'question' && Math.floor(this.context.session.position) <= this.cue.frame,
-  );
+  readonly asking: boolean = $derived(this.cue?.kind === 'question');
   /** The question on screen. It waits until its frame is complete. */
   readonly question: QuestionInfo | null = $derived.by(() => {
     const { session, player } = this.context;
@@ -171,7 +168,9 @@ export class PresentationNavigator {
     const { stretch, movement, asking } = this;
     const min = asking ? movement.span.from + JUST_STARTED : stretch.range.first;
     const position = Math.min(this.told, clamp(wanted, { min, max: stretch.range.last }));
-    const cue = stretch.cues.find(({ frame }) => frame >= position);
+    const ahead = stretch.cues.findIndex(({ frame }) => frame >= position);
+    // Only a press leads to a question.
+    const cue = stretch.cues.findLast(({ kind }, at) => at <= ahead && kind !== 'question');
     if (cue !== undefined && !asking) this.cursor.moveTo(cue);
     movement.scrubTo(position);
   }
@@ -199,7 +198,9 @@ export class PresentationNavigator {
     if (place?.run.runId === run.runId && place.frame === target) return;
     if (isOwnRun) this.settleAt(this.cursor.reachedAt(target));
     else if (isOfRun(cue) && cue.run.runId === run.runId)
-      this.settleAt(this.stretch.cues.findLast(({ frame }) => frame <= target));
+      this.settleAt(
+        this.stretch.cues.findLast((each) => each.frame <= target && each.kind === 'step'),
+      );
     else if (!this.followSlider()) adopt();
   };
 
@@ -233,7 +234,15 @@ export class PresentationNavigator {
   }
 
   private goOn(direction: -1 | 1): void {
-    const cue = this.cursor.towards(direction);
+    let cue = this.cursor.towards(direction);
+    // A URL can lead past a question of the next step.
+    if (
+      direction === 1 &&
+      cue?.kind === 'question' &&
+      this.stretch.cues.includes(cue) &&
+      cue.frame < this.movement.target
+    )
+      cue = this.cursor.towards(1, cue);
     if (cue !== undefined) this.open(cue, { plays: direction === 1, isNext: true });
     // Nothing follows the last cue, so a further press only completes its movement.
     else if (direction === 1 && this.cue && (this.context.player.playing || this.inset.playing))
@@ -259,7 +268,7 @@ export class PresentationNavigator {
     // Only the next cue of the run on screen goes on from wherever the playhead is.
     const goesOn =
       isNext && this.inset.shown === null && this.cue?.choice?.index === cue.choice?.index;
-    const start = moves ? cue.from : frame;
+    const start = moves ? (cue.leftAt ?? cue.from) : frame;
     this.cursor.moveTo(cue, choice);
     if (cue.kind === 'question') this.markAsked(cue.run, cue.question);
     if (!('run' in cue)) this.cover({ plays });

@@ -5,6 +5,7 @@ import CircleMinus from '@lucide/svelte/icons/circle-minus';
 import CirclePlus from '@lucide/svelte/icons/circle-plus';
 import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
 import Clock from '@lucide/svelte/icons/clock';
+import Columns2 from '@lucide/svelte/icons/columns-2';
 import Crown from '@lucide/svelte/icons/crown';
 import Eye from '@lucide/svelte/icons/eye';
 import Flag from '@lucide/svelte/icons/flag';
@@ -13,6 +14,7 @@ import Lightbulb from '@lucide/svelte/icons/lightbulb';
 import Pause from '@lucide/svelte/icons/pause';
 import Play from '@lucide/svelte/icons/play';
 import Power from '@lucide/svelte/icons/power';
+import Presentation from '@lucide/svelte/icons/presentation';
 import Scissors from '@lucide/svelte/icons/scissors';
 import Search from '@lucide/svelte/icons/search';
 import Send from '@lucide/svelte/icons/send';
@@ -30,6 +32,9 @@ export interface StepLook {
 }
 
 export const STEP_LOOKS: Readonly<Record<Mark, StepLook>> = {
+  slide: { Icon: Presentation, tone: 'plain' },
+  replay: { Icon: Columns2, tone: 'epoch' },
+  include: { Icon: Play, tone: 'plain' },
   lost: { Icon: Trash2, tone: 'bad' },
   truncated: { Icon: Trash2, tone: 'bad' },
   leaderless: { Icon: Ban, tone: 'bad' },

@@ -22,11 +22,16 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
     '',
     t().transcriptSummary(asMarkdown(modelTitle), asMarkdown(scenario.summary)),
   ];
-  const firstFrame = shots[0]?.words.kind === 'card' || shots[0]?.frame === 0 && shots[0].cue === 0 ? -1 : (shots[0]?.frame ?? 0);
+  const firstFrame =
+    shots[0]?.words.kind === 'card' || (shots[0]?.frame === 0 && shots[0].cue === 0)
+      ? -1
+      : (shots[0]?.frame ?? 0);
   let nowMs = startMs ?? 0;
   let chapter: string | undefined;
   let asked: Caption | undefined;
-  for (const [cue, own] of Map.groupBy(shots, (shot) => (shot.line?.id === 'closing' ? -1 : shot.cue))) {
+  for (const [cue, own] of Map.groupBy(shots, (shot) =>
+    shot.line?.id === 'closing' ? -1 : shot.cue,
+  )) {
     const part = parts[cue];
     if (own[0]?.chapter !== chapter) {
       chapter = own[0]?.chapter;
@@ -42,7 +47,8 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
         lines.push(`- ${script.isSweep ? row : t().frame(index, milliseconds(atMs), row)}`);
     }
     for (const words of new Set(own.map((shot) => shot.words))) {
-      if (subtitleOf(words) === null || (words.kind === 'question' && words.left !== null)) continue;
+      if (subtitleOf(words) === null || (words.kind === 'question' && words.left !== null))
+        continue;
       lines.push('', ...paragraphsOf(words, asked));
       if (words.kind === 'question') asked = words;
     }

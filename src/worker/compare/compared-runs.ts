@@ -18,6 +18,7 @@ import { modelPairs, type StepLabel } from '#content/comparisons/model-pairs';
 import modelDifferences from '#texts/model-differences';
 import { differenceId, differenceTexts } from '#content/comparisons/model-differences';
 import { loadModel, openTrack } from '#models/load';
+import { replayScript, type Script } from '../frames/subject/script';
 import { withProgress } from '../tasks/long-task';
 import { withLastPause } from './last-pause';
 import { namesBySetting, namesByTitle, productName, type RunName } from './run-names';
@@ -48,6 +49,7 @@ export interface ComparedRuns {
   readonly instants: readonly Instant[];
   /** Returns the comparison's texts in the language that is chosen at the time of the call. */
   readonly texts: () => ComparedTexts;
+  readonly script?: Script;
   readonly focus?: Difference['kind'];
   readonly kip?: Comparison;
   readonly differsFromLink?: boolean;
@@ -148,11 +150,12 @@ async function replayedStep(context: Context, id: string, label: string): Promis
   const lesson = await context.scenarios.find(id);
   const { commandNumber, step } =
     (lesson ? lessonStepsOf(lesson) : []).find((each) => each.step.label === label) ?? {};
-  if (commandNumber === undefined || step?.replay === undefined)
+  if (lesson === null || commandNumber === undefined || step?.replay === undefined)
     throw cannotCompare(t().noReplay(label));
   const whole = await comparedRun(context, id);
   const track = whole.track.upTo(commandNumber);
-  return await twoConfigurations({ ...whole, track }, changesFor(track, step.replay));
+  const runs = await twoConfigurations({ ...whole, track }, changesFor(track, step.replay));
+  return { ...runs, script: replayScript(lesson, track) };
 }
 
 async function twoConfigurations(

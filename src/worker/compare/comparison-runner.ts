@@ -86,7 +86,11 @@ export class ComparisonRunner {
 
   /** A range of a comparison's instants, with the frames that each run needs to draw those instants and the transitions to them. */
   async frames({ source, from, to, columns, heldAt }: ComparedFramesParams) {
-    const { tracks, instants: all } = (await this.comparisonOf(source)).runs;
+    const {
+      tracks,
+      instants: all,
+      script = COMPARISON_SCRIPT,
+    } = (await this.comparisonOf(source)).runs;
     const first = Math.max(0, Math.floor(from));
     const start = Math.max(0, first - 1);
     const placed = all
@@ -118,7 +122,7 @@ export class ComparisonRunner {
         durationMs: durationOf((placed[offset - 1] ?? instant).positions, instant.positions),
       }))
       .slice(first - start);
-    const window = { columns: columnsOf(columns), heldAt, script: COMPARISON_SCRIPT };
+    const window = { columns: columnsOf(columns), heldAt, script };
     const frames = mapPair(tracks, (track, side) => {
       const positions = instants.map((instant) => instant.positions[side]);
       const range = {

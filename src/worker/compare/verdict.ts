@@ -54,7 +54,7 @@ export function harmsOfSide(
           ? t()[`${kind}Never`]
           : t()[`${kind}For`](lengthOf(amount))
         : t()[`${kind}Count`](amount.value);
-    return { text, isWorse: worse === side };
+    return { text, tone: worse !== side ? 'ok' : worse === harms[0]?.worse ? 'bad' : 'warn' };
   });
 }
 

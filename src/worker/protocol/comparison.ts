@@ -74,8 +74,8 @@ export interface ComparedSide {
   readonly brokers: readonly BrokerId[];
   /** The authored summary of how the run ends. */
   readonly outcome: string | null;
-  /** The harms in which the runs differ, the worst first, each with its amount in this run. */
-  readonly harms: readonly { readonly text: string; readonly isWorse: boolean }[];
+  /** The harms in which the runs differ, the worst first, each with its amount in this run. The price of avoiding the worst has the tone `warn`. */
+  readonly harms: readonly { readonly text: string; readonly tone: 'ok' | 'warn' | 'bad' }[];
   /** The scoreboard at the end, if the run has simulated clients. */
   readonly scoreboard: Scoreboard | null;
   /** How many records of the run's producers are still pending at the end of the run. */

@@ -17,9 +17,12 @@ export function withParts(steps: readonly StepInfo[], scenario: Scenario): reado
       ...info,
       ...(notes && { notes }),
       ...(blocks && { blocks: shownBlocks(blocks, scenario) }),
-      ...(slide && { slide }),
-      ...(include && { include: { ...include, scenario: idOf(include.scenario) } }),
-      ...(replay && { replay }),
+      ...(slide && { slide, mark: 'slide' as const }),
+      ...(include && {
+        include: { ...include, scenario: idOf(include.scenario) },
+        mark: 'include' as const,
+      }),
+      ...(replay && { replay, mark: 'replay' as const }),
     };
   });
 }

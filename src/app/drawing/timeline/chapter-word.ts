@@ -48,6 +48,9 @@ const WORDS = {
   clock: 'Wait',
   routine: 'Wait',
   open: 'Running',
+  slide: 'Slide',
+  replay: 'Replay',
+  include: 'Excerpt',
 } as const satisfies Record<Mark, string>;
 
 /** One word for a chapter that is too narrow for its step's name. */

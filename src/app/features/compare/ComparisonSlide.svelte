@@ -13,6 +13,8 @@
     readonly info: ComparisonInfo;
     readonly moment: ComparedMoment | null;
     readonly showsTitle: boolean;
+    /** The name of a document's replay, which leads its captions. */
+    readonly name?: string | undefined;
     /** What is said at the end, in place of the verdict. */
     readonly conclusion?: string | undefined;
     /** False where the caption is shown elsewhere. */
@@ -21,7 +23,16 @@
     readonly width: number;
     readonly height: number;
   }
-  const { info, moment, showsTitle, conclusion, hasBand = true, width, height }: Props = $props();
+  const {
+    info,
+    moment,
+    showsTitle,
+    name,
+    conclusion,
+    hasBand = true,
+    width,
+    height,
+  }: Props = $props();
   const { isStacked, unit, bandHeight, stage } = $derived(slideLayout({ width, height }, hasBand));
   const index = $derived(moment?.index ?? 0);
   const isAtRest = $derived(moment?.isAtRest ?? true);
@@ -33,6 +44,7 @@
   const price = $derived(
     verdict === null || verdict === verdictText(info) ? undefined : info.verdict?.price.at(-1),
   );
+  const SIGNS = { ok: '✓', warn: '!', bad: '✗' };
 </script>
 
 <div
@@ -46,9 +58,9 @@
       <section data-testid="compared">
         <h2 style:height="{SLIDE_NAME_HEIGHT * unit}px">
           <SideName name={info.sides[side].name} />
-          {#each isAtEnd ? info.sides[side].harms.slice(0, 2) : [] as { text, isWorse } (text)}
-            <span class={['harm', { worse: isWorse }]} data-testid="harm">
-              {isWorse ? '✗' : '✓'}
+          {#each isAtEnd ? info.sides[side].harms.slice(0, 2) : [] as { text, tone } (text)}
+            <span class="harm tone-{tone}" data-testid="harm">
+              {SIGNS[tone]}
               {text}
             </span>
           {/each}
@@ -65,13 +77,17 @@
         {#if showsTitle}
           <p class="headline">{info.title}</p>
         {:else if verdict !== null}
-          <p class={['headline', { long: verdict.length > 120 }]}>{verdict}</p>
+          <p class={['headline', { long: verdict.length > 120 }]}>
+            {#if name !== undefined}<b>{name}</b>{/if} {verdict}
+          </p>
           {#if price !== undefined}<p class="event">{price}</p>{/if}
         {:else if difference !== null}
           <p class={['headline', { long: caption.text.length > 120 }]}>
-            <b>{caption.lead}</b>
+            <b>{name ?? caption.lead}</b>
             {caption.text}
           </p>
+        {:else if name !== undefined}
+          <p class="headline">{name}</p>
         {:else}
           {#each moment.sentences as sentence, side (side)}
             <p class="event">{captionText(sentence).headline}</p>
@@ -112,15 +128,11 @@
     flex: none;
     padding: 0.15em 0.6em;
     border-radius: 1em;
-    background: var(--ok-bg);
-    color: var(--ok);
+    background: var(--tone-bg);
+    color: var(--tone);
     font-size: 0.82em;
   }
-  .harm.worse {
-    background: var(--bad-bg);
-    color: var(--bad);
-  }
-  footer.concluding {
+  .slide > footer.concluding {
     grid-template-rows: minmax(0, 1fr);
   }
   .concluding .caption {

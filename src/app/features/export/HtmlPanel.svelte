@@ -16,7 +16,9 @@
 
   function start(): Promise<void> {
     return exporter.start(async ({ signal }) => {
-      const file = await htmlFileOf(await subject.saved(), chosen().language, signal, { withNotes });
+      const file = await htmlFileOf(await subject.saved(), chosen().language, signal, {
+        withNotes,
+      });
       return { files: [{ kind: 'html', name: `${subject.fileName}.html`, file }] };
     });
   }

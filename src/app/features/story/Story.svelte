@@ -1,5 +1,6 @@
 <script lang="ts">
   import { foreign } from '#i18n/format';
+  import { leavesStage } from '#lessons/slide';
   import t from '#texts/caption';
   import type { RunInfo } from '#worker/protocol/index';
   import { ENTRY_LOOKS, STEP_LOOKS } from '../../drawing';
@@ -42,6 +43,7 @@
     prompts.current === 'guess' ? (predictions.played?.question ?? null) : prompts.question,
   );
   const step = $derived.by(() => {
+    if (prompts.isCovered) return prompts.excursion?.step ?? null;
     const { tells } = caption;
     if (tells === null) return caption.step;
     return steps.findLast((each) => each.firstFrame <= tells && tells <= each.frame) ?? null;
@@ -66,7 +68,9 @@
   const look = $derived.by(() => {
     if (entry !== undefined) return entry.look;
     if (asked !== null) return ENTRY_LOOKS.question;
-    return step === null || caption.isAhead ? STEP_LOOKS.open : STEP_LOOKS[step.mark];
+    return step === null || (caption.isAhead && !prompts.isCovered)
+      ? STEP_LOOKS.open
+      : STEP_LOOKS[step.mark];
   });
 
   let section = $state<HTMLElement>();
@@ -99,7 +103,10 @@
       name,
       lang: automatic === undefined ? foreign(run.language) : undefined,
       look: isPast ? STEP_LOOKS[mark] : undefined,
-      note: isPast && run.capabilities.network ? `${seconds.toFixed(1)} s` : undefined,
+      note:
+        isPast && run.capabilities.network && !leavesStage(line)
+          ? `${seconds.toFixed(1)} s`
+          : undefined,
       onclick: () => {
         pick();
         player.seek(automatic?.shownAt ?? frame);

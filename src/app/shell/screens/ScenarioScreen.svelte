@@ -56,7 +56,7 @@
   entry={isAtTakeaway ? { look: ENTRY_LOOKS.takeaway, body: takeaway } : undefined}
   links={ending.links}
   takesCommands={exercise.task !== null}
-  alerts={stillInvites ? 'invariants' : 'all'}
+  alerts={prompts.isCovered ? 'none' : stillInvites ? 'invariants' : 'all'}
 >
   {#snippet head()}<LessonHead {run} />{/snippet}
   {#snippet request()}

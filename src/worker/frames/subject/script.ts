@@ -43,6 +43,13 @@ const COMPARED: Staging = { ...UNSTAGED, use: 'comparison' };
 
 export const COMPARISON_SCRIPT: Script = { ...NO_SCRIPT, stagingAt: () => COMPARED };
 
+/** A lesson's replay has no card for a consumer, unless the lesson has one. */
+export function replayScript(lesson: Scenario, track: TrackHandle): Script {
+  const unusedCards = unusedCardsOf(lesson, track, []).filter((card) => card === 'consumer');
+  const staging = { ...COMPARED, unusedCards };
+  return { ...NO_SCRIPT, stagingAt: () => staging };
+}
+
 /** The script of a run. `track` shows the open partition, if any. `shared` is how many leading commands are the scenario's. */
 export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: number): Script {
   if (scenario === null || (shared === 0 && scenario.start.subject === undefined))
