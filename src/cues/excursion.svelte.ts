@@ -1,6 +1,5 @@
 import { untrack } from 'svelte';
 import type { RunContext } from '#app/run/context';
-import { leavesStage } from '#lessons/slide';
 import type { StepInfo } from '#worker/protocol/index';
 import type { Cue } from './cue';
 import { Cursor } from './cursor.svelte';
@@ -18,17 +17,15 @@ export class Excursion {
   private readonly cursor = new Cursor(() => this.document?.cues ?? []);
   private lastIndex = -1;
 
-  /** The step at the playhead, if it leaves the stage. */
-  readonly step: StepInfo | undefined = $derived.by(() => {
-    const { run, index } = this.context.session;
-    return run?.steps.find((step) => step.frame === index && leavesStage(step));
-  });
+  readonly step: StepInfo | undefined = $derived.by(() => this.context.prompts.covering);
   /** Undefined while the document loads, and at a step whose cues are left out. */
   readonly cue: Cue | undefined = $derived.by(() =>
     this.cursor.cue?.label === this.step?.label ? this.cursor.cue : undefined,
   );
 
-  constructor(private readonly context: Pick<RunContext, 'simulator' | 'session' | 'player'>) {
+  constructor(
+    private readonly context: Pick<RunContext, 'simulator' | 'session' | 'player' | 'prompts'>,
+  ) {
     this.inset = new Inset(context);
   }
 

@@ -1,58 +1,95 @@
+import { readFileSync } from 'node:fs';
+import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { readShareCode } from '#files/share-code';
-import {
-  DOCUMENT_NOTES,
-  markersIn,
-  plantedDocument,
-  SHOWN_BY_DOCUMENT,
-} from '#files/testing/planted';
 import {
   all,
   button,
-  cancelDialog,
   click,
   expectText,
-  field,
-  fill,
-  more,
+  find,
+  idle,
+  load,
   open,
-  textOf,
-  upload,
-  valueOf,
+  press,
+  sharedLink,
 } from '../testing/user';
 
-async function openDocument(): Promise<void> {
-  await open('#/playlists');
-  await upload(field('Open a talk file'), 'night.lesson.json', plantedDocument());
-  await expect.poll(() => location.hash).toMatch(/^#\/kafka\/my-/);
+const EXAMPLE = readFileSync('src/files/markdown/testing/talk.md', 'utf8');
+const block = (info: string, ...lines: string[]) => ['```' + info, ...lines, '```', ''].join('\n');
+
+async function paste(text: string): Promise<void> {
+  await open('#/kafka/leader-failover/0');
+  const clipboardData = { files: [], getData: () => text };
+  dispatchEvent(Object.assign(new Event('paste'), { clipboardData }));
+  await expect.poll(() => location.hash).toMatch(/my-/);
+  await idle();
 }
 
-async function markersOfLink(): Promise<readonly string[]> {
-  const [, code = ''] = /#\/kafka\/([^/?]+)/.exec(await valueOf(field('Link to this frame'))) ?? [];
-  return markersIn((await readShareCode(code)).text);
+/** Expects the first of some texts, and each later one after a click on a button. */
+async function expectInTurn(name: string, testId: string, texts: readonly RegExp[]): Promise<void> {
+  for (const [at, text] of texts.entries()) {
+    if (at > 0) await click(button(name));
+    await expectText(testId, text);
+    await expect.poll(() => screen.queryByRole('button', { name: /^Pause/ })).toBeNull();
+  }
 }
 
-test('Share has a lesson’s notes only if they are ticked, and each link needs its own tick', async () => {
-  await openDocument();
-  await click(button('Share'));
-  expect(await markersOfLink()).toEqual(SHOWN_BY_DOCUMENT);
-  await click(field(/^With my notes/));
-  expect(await markersOfLink()).toEqual([...SHOWN_BY_DOCUMENT, ...DOCUMENT_NOTES].sort());
-  await cancelDialog();
-  await click(button('Share'));
-  expect(await markersOfLink()).toEqual(SHOWN_BY_DOCUMENT);
+const STARTS = [
+  /^What happened on 12 March/,
+  /^Our set-up/,
+  /^Broker 1 says “saved” at once/,
+  /^Broker 1 still says/,
+  /^Broker 2 takes over/,
+  /acknowledged with acks=1, but gets no response with acks=all/,
+  /^The shop never hears/,
+  /^When the network recovers/,
+  /^Broker 1 truncates/,
+  /^What we changed/,
+];
+
+test('the player goes through a document’s slides, replay and included steps, in both directions', async () => {
+  await paste(EXAMPLE);
+  await expectInTurn('Next', 'caption-text', STARTS);
+  await expectText('slide', /Before\s*Now/);
+  await expectInTurn('Back', 'caption-text', STARTS.toReversed());
 });
 
-test('the form editor refuses a document, and the talk editor offers only the steps on its stage', async () => {
-  await openDocument();
-  const [, , id = ''] = location.hash.split('/');
-  await more('Edit lesson');
-  await expectText(document.body, 'edit this lesson’s Markdown file instead');
-  expect(all('save-status')).toEqual([]);
+test('an embed of a document’s link shows the same cues', async () => {
+  await paste(EXAMPLE);
+  const { hash } = new URL(await sharedLink());
+  await load(`?embed=1&show=stage,sentence,timeline${hash}`);
+  await expectInTurn('Next', 'sentence', STARTS);
+});
 
-  await open('#/playlists');
-  await click(button('New talk'));
-  await fill(field(/^Scenario$/), id);
-  await button('Add all 1');
-  expect([...document.querySelectorAll('fieldset .option')].map(textOf)).toEqual(['written']);
+test('a presentation starts at the slide on screen, and Esc returns to the step that it has reached', async () => {
+  await paste(EXAMPLE);
+  await click(button('Next'));
+  await press('p');
+  await expectText('slide', /^Our set-up/);
+  await press('PageDown', 5);
+  await expectText('replay', /3 records lost.*No record lost.*The shop never hears/s);
+  await press('Escape');
+  await find('title');
+  await expectText('cue', /acks=1.*acks=all/s);
+});
+
+test('a choice in the player leads to its consequence, and then past the others', async () => {
+  const part = (step: string) =>
+    `## ${step}\n${block('include', 'leader-failover', `step: ${step}`)}Mine: ${step}.\n`;
+  await paste(
+    `## Go\n${block('run', 'produce a')}## Which? {.decision}\n- First\n- Second\n${part('healthy')}${part('crash')}## End\n- Done`,
+  );
+  await click(button('Next'));
+  await click(button('Next'));
+  await click(button(/First$/));
+  await expectText('caption-text', /Mine: healthy/);
+  await click(button('Next'));
+  await expectText('slide', /^End/);
+});
+
+test('the story shows the other blocks of a step with commands, and HTML stays text', async () => {
+  await paste(`## Go\n${block('run', 'produce a')}Sent.\n\n${block('html', '<b>bold</b>')}`);
+  await click(button('Next'));
+  await expectText('blocks', '<b>bold</b>');
+  expect(all('slide')).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import type { Excursion } from '#cues/excursion.svelte.ts';
 import type { ProbeValue } from '#lessons/scenario';
 import { leavesStage } from '#lessons/slide';
-import type { QuestionInfo } from '#worker/protocol/index';
+import type { QuestionInfo, StepInfo } from '#worker/protocol/index';
 import type { Player } from './player.svelte';
 import type { Guess, Predictions } from './predictions.svelte';
 import type { Session } from './session.svelte';
@@ -56,10 +56,13 @@ export class Prompts {
       : open;
   });
 
-  /** Whether an excursion covers the stage. A question is about the document's own run. */
-  readonly isCovered: boolean = $derived.by(
-    () => this.excursion?.step !== undefined && this.current === null,
-  );
+  /** The step at the playhead, if it is a slide, a replay or an include. */
+  readonly covering: StepInfo | undefined = $derived.by(() => {
+    const { run, index } = this.session;
+    return run?.steps.find((step) => step.frame === index && leavesStage(step));
+  });
+  /** Whether that step covers the stage. A question is about the document's own run. */
+  readonly isCovered: boolean = $derived(this.covering !== undefined && this.current === null);
 
   private readonly isNarrated: boolean = $derived.by(() => {
     const { run, restsAt } = this.session;

@@ -64,6 +64,9 @@
     flex: 1;
     min-height: 0;
   }
+  .stage[inert] {
+    visibility: hidden;
+  }
   .stage {
     position: absolute;
     inset: 0;

@@ -17,8 +17,10 @@
   const blocks = $derived(caption.isAhead ? undefined : caption.step?.blocks);
 </script>
 
-{#if prompts.isCovered && prompts.excursion !== null && excursionChunk.module !== null}
-  <excursionChunk.module.CueCaption excursion={prompts.excursion} />
+{#if prompts.isCovered}
+  {#if prompts.excursion !== null && excursionChunk.module !== null}
+    <excursionChunk.module.CueCaption excursion={prompts.excursion} />
+  {/if}
 {:else}
   <div
     class={{ ahead: caption.isAhead }}

@@ -43,7 +43,7 @@
     prompts.current === 'guess' ? (predictions.played?.question ?? null) : prompts.question,
   );
   const step = $derived.by(() => {
-    if (prompts.isCovered) return prompts.excursion?.step ?? null;
+    if (prompts.isCovered) return prompts.covering ?? null;
     const { tells } = caption;
     if (tells === null) return caption.step;
     return steps.findLast((each) => each.firstFrame <= tells && tells <= each.frame) ?? null;
