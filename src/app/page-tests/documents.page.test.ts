@@ -57,7 +57,7 @@ test('the player goes through a document’s slides, replay and included steps, 
 test('an embed of a document’s link shows the same cues', async () => {
   await paste(EXAMPLE);
   const { hash } = new URL(await sharedLink());
-  await load(`?embed=1&show=stage,sentence,timeline${hash}`);
+  await load(`?embed=1${hash}`);
   await expectInTurn('Next', 'sentence', STARTS);
 });
 
