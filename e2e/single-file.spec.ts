@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { writeLesson } from '#files/lesson-format';
 import { withSubject, type ExportSubject } from '#files/single-file';
+import { plantedDocument } from '#files/testing/planted';
 import { EXPORTED_RUN } from '#files/testing/samples';
 import { writePlaylist } from '#files/write-playlist';
 import type { Language } from '#i18n/languages';
@@ -161,6 +162,26 @@ test('a user’s talk keeps its texts, its picture and its lesson @rest', async 
     await open(again, `${url}#/playlists`);
     await expect(again.page.getByRole('link', { name: 'Mine' })).toHaveCount(1);
   });
+});
+
+test('a document starts presenting, and a talk ends without its drill @rest', async ({
+  simulator,
+  page,
+}) => {
+  const text = plantedDocument();
+  await open(
+    simulator,
+    saved(
+      await withSubject(template(), { kind: 'lesson', title: 'Document', modelId: 'kafka', text }),
+    ),
+  );
+  await expect(slide(page)).toContainText('@first-heading');
+
+  const url = saved(await withSubject(template('zh'), { ...TALK, id: 'talk-30' }), 'talk.html');
+  await open(simulator, url);
+  await expect(slide(page)).toContainText('运维 Kafka 集群');
+  await simulator.press('End');
+  await expect(slide(page)).toContainText('限流');
 });
 
 test('files open in their own language, and do not share their work @rest', async ({

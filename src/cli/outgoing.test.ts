@@ -120,14 +120,14 @@ test.each(WAYS)(
   },
 );
 
-test('an include takes along the steps in its range, and only their headlines if it retells them', async () => {
+test('an include takes along the steps in its range, and none of their captions if it retells them', async () => {
   const carried = async (include: object, caption?: string) =>
     markersIn(await link(plantedDocument(include, caption))).filter(
       (marker) => !/^@(first|last|title)/.test(marker),
     );
-  expect(await carried({ from: '@SHOWN-name', to: '@shown-name' }, 'In my words.')).toEqual(
-    markersIn('@omitted-headline @shown-headline @shown-name'),
-  );
+  expect(await carried({ from: '@SHOWN-name', to: '@shown-name' }, 'In my words.')).toEqual([
+    '@shown-name',
+  ]);
   expect(await carried({ to: '@omitted-label' })).toEqual(
     markersIn(
       '@start-name @start-headline @start-explanation @omitted-label @omitted-name @omitted-headline @omitted-explanation @omitted-question @omitted-photo',

@@ -8,7 +8,7 @@ import { without } from '#lessons/edit';
 import type { LessonStep, Question, Scenario } from '#lessons/scenario';
 import { choicesOf, shownBlocks } from '#lessons/slide';
 
-/** What the includes of `document` show of a lesson. Of a step that they fast-forward or retell, that is the headline. */
+/** What the includes of `document` show of a lesson. Of a step that they fast-forward, that is the headline, and of one that they retell, no words. */
 export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
   const { named, last, played, questions, hasTryIt } = shownIn(lesson, document);
   // A label is often made from the step's heading.
@@ -25,9 +25,10 @@ export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
   const hasLeadIn = lessonStepsOf(part)
     .slice(0, 3)
     .some(({ step }) => step.subject?.topics?.includes('fetch'));
+  const lastPlayed = Math.max(-1, ...played);
   const captionOf = (text: string, at: CommandNumber): string => {
     if (played.has(at)) return text;
-    if (at === 0 && !hasLeadIn) return '';
+    if (at > lastPlayed || (at === 0 && !hasLeadIn)) return '';
     // A caption also stays while the talk waits for the question, or plays the lead-in, that comes next.
     return (at === 0 ? played : questions).has(at + 1) ? text : firstSentence(text);
   };
