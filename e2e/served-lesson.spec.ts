@@ -1,5 +1,6 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { lessonUrl, serveLesson } from '#cli/lesson-server';
+import { PicturesBeside } from '#cli/pictures-beside';
 import { serveFolder } from '#cli/static-server';
 import { expect, test } from './simulator-page';
 
@@ -22,7 +23,7 @@ test('a served lesson follows each save at the same step, and outlasts a mistake
   mkdirSync(info.outputDir, { recursive: true });
   const path = info.outputPath('lesson.md');
   writeFileSync(path, lesson('The first wording.'));
-  const server = await serveFolder('dist', 0, serveLesson(path));
+  const server = await serveFolder('dist', 0, serveLesson(path, new PicturesBeside(path)));
   try {
     await page.goto(lessonUrl(server.url));
     await expect(simulator.captionText).toContainText('Three brokers are in sync.');
@@ -39,6 +40,11 @@ test('a served lesson follows each save at the same step, and outlasts a mistake
       'Cannot open lesson.md (line 6): “prodcue” is not a command',
     );
     await expect(simulator.captionText).toContainText('The first wording.');
+
+    writeFileSync(path, lesson('With a picture. ![A row](row.svg)'));
+    await expect(banner).toContainText('These pictures are left out: row.svg.');
+    writeFileSync(info.outputPath('row.svg'), '<svg xmlns="http://www.w3.org/2000/svg"></svg>');
+    await expect(banner).toBeHidden();
 
     const earlier = step('Earlier', 'produce b\nwait 1s', 'A new step.');
     writeFileSync(`${path}~`, lesson('The second wording.', earlier));

@@ -88,7 +88,7 @@ test('every lesson in the guide to writing one runs without a problem, and so do
     ...texts('markdown'),
     ...texts('yaml').map((settings) => `---\n${settings}\n---\n${first}`),
   ];
-  expect(lessons).toHaveLength(4);
+  expect(lessons).toHaveLength(8);
   for (const lesson of lessons)
     expect(await cli(['run', '-'], lesson)).toMatchObject({ code: 0, stderr: '' });
 });

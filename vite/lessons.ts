@@ -1,39 +1,17 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { build, type Plugin } from 'vite';
+import { readFileSync } from 'node:fs';
+import type { Plugin } from 'vite';
 import type * as Compiler from '#content/compiler/compile';
 import { englishPathOf } from '#scripts/texts/lesson-path';
+import { loadBundled } from './load-bundled.ts';
 
 const DOCUMENT =
   /^(.*[\\/]src[\\/](?:content[\\/](?!essay)|locales[\\/].+[\\/]lessons[\\/]).*\.md)(?:\?(.*))?$/;
 
 let compiler: Promise<typeof Compiler> | undefined;
 
-/** Bundled on first use, since most scripts import no lesson, and Node cannot resolve its imports without extensions. */
-async function loadCompiler(): Promise<typeof Compiler> {
-  const outDir = mkdtempSync(join(tmpdir(), 'isrscope-lessons-'));
-  try {
-    await build({
-      root: fileURLToPath(new URL('..', import.meta.url)),
-      configFile: false,
-      logLevel: 'error',
-      ssr: { noExternal: true },
-      build: {
-        ssr: 'src/content/compiler/compile.ts',
-        outDir,
-        copyPublicDir: false,
-        rolldownOptions: {
-          output: { format: 'cjs', entryFileNames: 'compile.cjs', codeSplitting: false },
-        },
-      },
-    });
-    return createRequire(import.meta.url)(join(outDir, 'compile.cjs')) as typeof Compiler;
-  } finally {
-    rmSync(outDir, { recursive: true, force: true });
-  }
+/** Called on first use, since most scripts import no lesson. */
+function loadCompiler() {
+  return loadBundled('src/content/compiler/compile.ts') as Promise<typeof Compiler>;
 }
 
 /** Turns the documents of the built-in lessons into data. A mistake in one fails the build, with its line. */

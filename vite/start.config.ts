@@ -7,8 +7,10 @@ import { createServer } from 'node:net';
 import { join, resolve } from 'node:path';
 import { defineConfig, type Plugin, type ResolvedPreviewOptions } from 'vite';
 import { lessonUrl, serveLesson, whyNotServable } from '#cli/lesson-server';
+import type * as Pictures from '#cli/pictures-beside';
 import { DEFAULT_PORT, portInUse } from '#cli/port';
 import { CACHE, inputsOf, isBuilt } from './build-stamp.ts';
+import { loadBundled } from './load-bundled.ts';
 import { addSlash, waitForFiles } from './middleware.ts';
 
 const chosenPort = process.env['PORT'];
@@ -87,8 +89,14 @@ const start: Plugin = {
     if (isBuilt(root, folder)) console.log('Nothing has changed since the last build.');
     else await startBuild();
   },
-  configurePreviewServer(server) {
-    if (lesson !== null) server.middlewares.use(serveLesson(lesson.path));
+  async configurePreviewServer(server) {
+    if (lesson !== null) {
+      // The reader needs the compiled texts, which exist only once the page has been built.
+      const { PicturesBeside } = (await loadBundled(
+        'src/cli/pictures-beside.ts',
+      )) as typeof Pictures;
+      server.middlewares.use(serveLesson(lesson.path, new PicturesBeside(lesson.path)));
+    }
     server.middlewares.use(addSlash).use(waitForFiles(folder, () => isRendering));
     server.printUrls = () => {
       const { local = [], network = [] } = server.resolvedUrls ?? {};

@@ -6,16 +6,17 @@ import { expect, onTestFinished, test } from 'vitest';
 import { FILE_NAME_HEADER, SERVED_LESSON_PATH, SERVED_STATUS } from '#input/served-lesson';
 import { LESSON_BYTES_MAX } from '#lessons/lesson-limits';
 import { serveLesson } from './lesson-server';
+import { PicturesBeside } from './pictures-beside';
 import { serveFolder } from './static-server';
 
-async function served() {
+async function served(name = '课程 1.json') {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-serve-'));
   const page = join(folder, 'page');
-  const path = join(folder, '课程 1.json');
+  const path = join(folder, name);
   mkdirSync(page);
   writeFileSync(join(page, 'index.html'), 'page');
   writeFileSync(path, 'first');
-  const server = await serveFolder(page, 0, serveLesson(path));
+  const server = await serveFolder(page, 0, serveLesson(path, new PicturesBeside(path)));
   onTestFinished(async () => {
     await server.close();
     rmSync(folder, { recursive: true });
@@ -51,6 +52,19 @@ test('follows a save by rename, and a file that is deleted and comes back', asyn
   expect((await since(missing)).status).toBe(304);
   writeFileSync(path, 'third');
   expect(await (await since(missing)).text()).toBe('third');
+});
+
+test('sends a picture that the file names, and again when only the picture changes', async () => {
+  const { folder, path, url, since } = await served('talk.md');
+  writeFileSync(path, '![A row](row.svg)');
+  writeFileSync(join(folder, 'row.svg'), '<svg></svg>');
+  const first = await fetch(url);
+  expect(await first.text()).toContain(
+    `[row.svg]: data:image/svg+xml;base64,${btoa('<svg></svg>')}`,
+  );
+  expect((await since(first)).status).toBe(304);
+  writeFileSync(join(folder, 'row.svg'), '<svg><g/></svg>');
+  expect(await (await since(first)).text()).toContain(btoa('<svg><g/></svg>'));
 });
 
 test('does not send a file that is too large for a lesson', async () => {

@@ -16,6 +16,7 @@ import {
   SERVED_STATUS,
   WATCH_PARAMETER,
 } from '#input/served-lesson';
+import type { PicturesBeside } from './pictures-beside';
 import type { Middleware } from './static-server';
 
 /** A new version is sent once two reads this far apart agree, so that a save in progress is not. */
@@ -53,13 +54,14 @@ export function lessonUrl(pageUrl: string): string {
 }
 
 /** Responds to requests for the file at an absolute path, and passes on all others. */
-export function serveLesson(path: string): Middleware {
+export function serveLesson(path: string, pictures: PicturesBeside): Middleware {
   const name = basename(path);
+  const read = () => readVersion(path, name, pictures);
   return (request, response, next) => {
     if (request.url !== `/${SERVED_LESSON_PATH}`) next();
     else if (!isFromOwnPage(request)) response.writeHead(403).end();
     else if (request.method !== 'GET') response.writeHead(405, { Allow: 'GET' }).end();
-    else void respond(path, name, request.headers['if-none-match'], response);
+    else void respond(read, name, request.headers['if-none-match'], response);
   };
 }
 
@@ -73,16 +75,16 @@ function isFromOwnPage({ headers: { host = '', origin }, socket }: IncomingMessa
 }
 
 async function respond(
-  path: string,
+  read: () => Promise<Version>,
   name: string,
   known: string | undefined,
   response: ServerResponse,
 ) {
-  let version = await read(path, name);
+  let version = await read();
   for (let reads = 1; version.etag !== known && reads < READS_MAX; reads += 1) {
     const before = version;
     await delay(before.body.length === 0 ? SETTLE_EMPTY_MS : SETTLE_MS);
-    version = await read(path, name);
+    version = await read();
     if (version.etag === before.etag) break;
   }
   const isKnown = version.etag === known;
@@ -97,8 +99,8 @@ async function respond(
   response.end(isKnown ? undefined : version.body);
 }
 
-async function read(path: string, name: string): Promise<Version> {
-  const version = (status: number, body = new Uint8Array()): Version => {
+async function readVersion(path: string, name: string, pictures: PicturesBeside): Promise<Version> {
+  const version = (status: number, body: Uint8Array = new Uint8Array()): Version => {
     const hash = createHash('sha256').update(`${status} ${name}\n`).update(body);
     return { status, body, etag: `"${hash.digest('hex')}"` };
   };
@@ -106,7 +108,7 @@ async function read(path: string, name: string): Promise<Version> {
     const stats = await stat(path);
     if (!stats.isFile()) return version(SERVED_STATUS.unreadable);
     if (stats.size > LESSON_BYTES_MAX) return version(SERVED_STATUS.tooLarge);
-    return version(200, await readFile(path));
+    return version(200, await pictures.appendToBytes(await readFile(path)));
   } catch {
     return version(SERVED_STATUS.unreadable);
   }

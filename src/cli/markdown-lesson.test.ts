@@ -36,6 +36,7 @@ test.each([
     step('produce a', 'wait until truncation'),
     'line 4: The event that this line waits for never comes.',
   ],
+  [step('wait until election limit=10min'), 'To wait longer, add limit=20min.'],
   [step('disconnect 3 1', 'wait until isrShrink'), 'Broker 3 is not missing any record'],
   [
     step('crash 1', 'wait until election', 'produce a', 'wait until acknowledgement'),

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { lessonUrl, serveLesson, whyNotServable } from './lesson-server';
+import { PicturesBeside } from './pictures-beside';
 import { DEFAULT_PORT, portInUse } from './port';
 import { serveFolder } from './static-server';
 import { CliError, codeOf, EXIT, parseOptions, UsageError, type Subcommand } from './subcommand';
@@ -30,7 +31,10 @@ Exits with 1 if the port cannot be used, and with 2 if FILE is missing or is a f
     }
     const problem = file === undefined ? null : whyNotServable(file, file);
     if (problem !== null) throw new CliError(problem);
-    const lesson = file === undefined ? undefined : serveLesson(resolve(file));
+    const lesson =
+      file === undefined
+        ? undefined
+        : serveLesson(resolve(file), new PicturesBeside(resolve(file)));
     const folder = await context.installation.pageFolder();
     const { url } = await serveFolder(folder, port, lesson).catch((error: unknown) => {
       throw listenError(error, port);

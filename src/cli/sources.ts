@@ -21,6 +21,7 @@ import {
 import type { RunFile } from '#files/run-format';
 import { readShareCode, type Shared } from '#files/share-code';
 import { RENAMED_SCENARIOS, upgradeScenarioId } from '#migrations/renamed';
+import files from '#texts/files';
 import { toolFileKinds } from '#input/tool';
 import { isSlide, isStep, type PlaylistItem } from '#lessons/playlist';
 import type { Scenario } from '#lessons/scenario';
@@ -36,6 +37,7 @@ import type { LinkContent } from '#worker/links/write-link';
 import { unstoredRun } from '#worker/runs/run-file';
 import { scenarioRun } from '#worker/storage/run';
 import { STORED_IN_BROWSER, wrongLinkError } from './link-advice';
+import { PicturesBeside } from './pictures-beside';
 import { showingProgress } from './progress';
 import { CliError, codeOf, EXIT, type Context } from './subcommand';
 
@@ -66,7 +68,11 @@ const PLAYABLES: Record<
   (source: Source, label: string, context: Context) => Promise<readonly Playable[]>
 > = {
   run: (source, label) => Promise.resolve([{ run: readAs('run', source), source, label }]),
-  lesson: async (source, label) => [{ ...(await readLessonFile(source)), source, label }],
+  async lesson(source, label, context) {
+    const file = await readLessonFile(source);
+    if (file.notice !== null) context.warn(`isrscope: ${files().notice(label, file.notice)}`);
+    return [{ ...file, source, label }];
+  },
   async playlist(source, label, context) {
     const { items, lessons } = readAs('playlist', source);
     const ids = items.map((item) => (isSlide(item) ? null : item.scenarioId));
@@ -184,7 +190,11 @@ export async function inputOf(
     const input = isLink
       ? arg
       : await bytesOf(isFile ? createReadStream(arg) : context.stdin, label);
-    return { source: await identify(input, isFile ? basename(arg) : null), label };
+    const source = await identify(input, isFile ? basename(arg) : null);
+    // A file that only holds a link has no pictures of its own.
+    const hasFolder = isFile && source.route === null;
+    const text = hasFolder ? await new PicturesBeside(arg).appendTo(source.text) : source.text;
+    return { source: { ...source, text }, label };
   } catch (error) {
     throw fileError(error, { text: '', label });
   }

@@ -27,7 +27,10 @@
 {#if failure !== null}
   {const { unopenedRunId: runId } = $derived(failure)}
   <div
-    class={['banner inline', { bad: failure.kind !== 'cancelled' && runId === undefined }]}
+    class={[
+      'banner inline',
+      { bad: failure.kind !== 'cancelled' && !failure.isNotice && runId === undefined },
+    ]}
     role="alert"
     data-testid="failure"
   >

@@ -19,12 +19,14 @@ interface Item {
 export type Block =
   | Verbatim
   | ({ readonly kind: 'heading'; readonly depth: number } & Line)
-  | ({ readonly kind: 'paragraph' | 'quote' } & Line)
+  | ({ readonly kind: 'paragraph' | 'quote' | 'subheading' } & Line)
   | ({ readonly kind: 'takeaway'; readonly whole: string } & Line)
   | { readonly kind: 'rule'; readonly line: number }
   | { readonly kind: 'list'; readonly line: number; readonly items: readonly Item[] }
   | { readonly kind: 'table'; readonly line: number; readonly rows: readonly string[][] };
 
+/** Ends a heading that begins no step. */
+export const SUBHEADING = '{.subheading}';
 const TAKEAWAY = /^([*_]{0,3})takeaway(?:(\1) ?[:：]| ?[:：](\1)?)/i;
 export const BULLET = /^\\?[-*+•\u25e6\u25aa–—](?: +|$)/;
 const ITEM = /^(?:([-*+•\u25e6\u25aa–—])|\d{1,9}[.)])(?: +|$)/;
@@ -139,6 +141,8 @@ function blockOf(token: MarkedToken, line: number): Block | null {
     return { kind: 'table', line, rows };
   }
   if (!('text' in token) || RULE.test(token.text)) return null;
+  if (token.type === 'heading' && token.text.endsWith(SUBHEADING))
+    return { kind: 'subheading', line, text: token.text.slice(0, -SUBHEADING.length) };
   // A rule below a paragraph of several lines is not meant to make a heading.
   if (token.type === 'heading' && !token.text.includes('\n'))
     return { kind: 'heading', line, depth: token.depth, text: token.text };

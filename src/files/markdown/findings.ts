@@ -7,7 +7,7 @@ import type { FieldLines } from './source-lines';
 
 const LEFT_OUT = ['keys', 'markup', 'remotePictures', 'pictures'] as const;
 const ERRORS_MAX = 20;
-const NAMES_MAX = 8;
+const NAMES_MAX = 12;
 
 /** What reading a document finds: its errors, which are reported together, and what it leaves out. */
 export class Findings {

@@ -47,10 +47,6 @@ export function headOf(
   firstLine: number,
   findings: Findings,
 ): Node {
-  for (const { text: key, line } of slideSettings.flatMap(keysIn)) {
-    if (isDeckKey(key) || !looksLikeSetting(key)) findings.leaveOut('keys', key);
-    else findings.add(errorAt(line, t().settingOnSlide));
-  }
   const keys = new Map(keysIn(frontMatter).map(({ text, line }) => [line, text]));
   let isForeign = false;
   const own = frontMatter.map((each): Line => {
@@ -59,6 +55,10 @@ export function headOf(
     if (key !== undefined && isForeign) findings.leaveOut('keys', key);
     return isForeign ? { ...each, text: '' } : each;
   });
+  for (const { text: key, line } of slideSettings.flatMap(keysIn)) {
+    if (isDeckKey(key) || !looksLikeSetting(key)) findings.leaveOut('keys', key);
+    else findings.add(errorAt(line, t().settingOnSlide));
+  }
   return readYaml(own, firstLine);
 }
 

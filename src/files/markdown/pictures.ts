@@ -19,7 +19,7 @@ export function pictureNameOf(href: string): string {
 }
 
 export function labelOf(name: string): string {
-  return name.toWellFormed().replace(/[^\p{L}\p{N}/._-]/gu, (character) => {
+  return name.replace(/[^\p{L}\p{N}\p{Cs}/._-]/gu, (character) => {
     const encoded = encodeURIComponent(character);
     return encoded === character ? `%${character.charCodeAt(0).toString(16)}` : encoded;
   });

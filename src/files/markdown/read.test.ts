@@ -243,8 +243,8 @@ describe('steps', () => {
     expect(labelsOf(text)).toEqual(['start', 'one', 'step-try']);
   });
 
-  test('HTML stays text', () => {
-    const html = '<script>alert(1)</script> <img src=x onerror=alert(1)> <!-- note --> a < b';
+  test('HTML in a caption stays text', () => {
+    const html = 'So <script>alert(1)</script> <img src=x onerror=alert(1)> a < b';
     expect(read(`${html}\n${step('produce a')}`).start.text).toBe(html);
   });
 
@@ -314,8 +314,20 @@ const MISTAKES = [
   step('produce a #first'),
   step('wait until election limit=120'),
   `Here it is:\n\n${withHead('title: Mine', 'brokers: 5')}`,
-  `<!--\n${step('crash 1')}-->`,
-  `## ${'Long '.repeat(13)}\n${block('run', 'produce a')}`,
+  step('crash 1') + block('replay', 'acks: all'),
+  `## One {.slide}\n${block('run', 'produce a')}`,
+  `${step('crash 1')}## Two\n${block('replay')}`,
+  `${step('crash 1')}## Two\n${block('replay', 'acks: [1, 2]')}`,
+  block('replay', 'acks: all') + step('crash 1'),
+  block('include', 'from: elected'),
+  block('include', 'log-truncation', 'form: elected'),
+  block('include', 'log-truncation', 'step: a', 'to: b'),
+  `${step('crash 1')}\`\`\`\`lesson mine\n${step('crahs 1')}\`\`\`\``,
+  `${step('crash 1')}\`\`\`\`lesson\n${step('crash 1')}\`\`\`\``,
+  step('crash 1') + block('runn', 'wait 1s'),
+  `---\ntitel: Mine\nbrokers: 99\nmin.insync.replica: 2\nminutes: 0\n---\n${step('crahs 1', 'wait 2', 'expect leadr=2')}`,
+  withHead('controllers: combined'),
+  withHead('producers: app interval=1s,2s'),
   step('crash 1') + block('predict leader', 'Who?', '- 1', '- Broker 2 - it has the most'),
   step('crash 1') + block('predict outcome', 'What?', '- done', '- NOT_ENOUGH_REPLICA'),
   step('crash 1') + block('challenge', 'task: Go.', 'goal:', '  leader: 2'),
@@ -372,7 +384,6 @@ const MISTAKES = [
   '## One\n```run\nproduce a\n\n## Two\n```run\nproduce a\n```',
   '# Notes\n\nNothing to run.',
   block('run', 'produce a', 'expect leader=1'),
-  `${'Long. '.repeat(200)}\n${step('produce a')}`,
   `---\ntitle: Mine\n${step('produce a')}`,
   withHead('title: Mine', 'min.insync.replica: 2'),
   withHead('title: Mine', 'log.segment.bytes: 2'),
@@ -386,7 +397,8 @@ const MISTAKES = [
   withHead('title: Mine', 'title: Yours'),
   withHead('title: Mine', 'keywords: [a, b', 'brokers: 3'),
   withHead('title: Mine', 'model: redpanda'),
-  withHead('a: &a [1]', 'b: *a'),
+  withHead('brokers: *n'),
+  withHead('keywords: &a [*a]'),
 ];
 
 test('each error has its line, and says what to write', async () => {
@@ -415,14 +427,26 @@ test('a document past the limit is refused, and no hostile one within it breaks 
     'a=',
     'a: b\n',
     '<a ',
+    '<a "',
+    '<!--',
+    '<!---->',
+    '![',
+    '- > ',
+    '1. ',
+    '{#',
+    '|a',
+    '|-|\n',
+    '---\n',
+    ' - a\n',
   ]) {
     const filler = piece.repeat(piece.includes('\n') ? 5_000 : 50_000);
     for (const text of [
       filler + step('produce a'),
       step(filler),
+      `## ${filler}\n- ${filler}`,
       withHead(`title: a\n${filler}`),
       step('produce a') + block('predict isr', filler),
     ])
-      expect(errorOf(text)).toMatch(/^(\d+: .{10,800}|It opens)\.$/s);
+      expect(errorOf(text)).toMatch(/^(\d+: .{10,800}|It opens)\.(\nLine \d+: .{10,800}\.){0,19}$/);
   }
 });

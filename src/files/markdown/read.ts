@@ -101,8 +101,7 @@ function lessonFields(
   const story = stepsOf(outline, reading);
   // The editor can save a lesson without commands, and names its configuration.
   const isIntended =
-    story.start['slide'] ??
-    story.start['include'] ??
+    outline.sections.find(({ slide, plays, fields }) => slide ?? plays ?? fields) ??
     partOf(head, 'base') ??
     partOf(head, 'config');
   if (story.steps.length === 0 && isIntended === undefined)

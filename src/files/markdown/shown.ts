@@ -58,9 +58,11 @@ function shownOf(block: Block, options: InlineOptions): readonly ShownBlock[] {
     case 'paragraph':
       return paragraphOf(inlineOf(block.text, options));
     case 'heading':
+    case 'subheading':
     case 'quote': {
+      const of = block.kind === 'quote' ? 'quote' : 'heading';
       const spans = spansOf(block.text);
-      return [...(spans.length === 0 ? [] : [{ of: block.kind, spans }]), ...pictures];
+      return [...(spans.length === 0 ? [] : [{ of, spans } as const]), ...pictures];
     }
     case 'list': {
       const items = block.items.map(({ text, depth, number }) => ({

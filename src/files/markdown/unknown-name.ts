@@ -36,7 +36,7 @@ export function isNearMiss(given: string, names: readonly string[]): boolean {
   return names.some((name) => {
     const own = foldName(name);
     const isTypo = editDistance(word, own) <= (own.length > 8 ? 2 : 1);
-    return isTypo || lettersOf(word) === lettersOf(own) || meant.includes(name);
+    return isTypo || lettersOf(word) === lettersOf(own) || meant.some((each) => each === name);
   });
 }
 

@@ -1,6 +1,7 @@
 /** Writes what a step shows, says and plays besides its commands. */
 import { isEqual, pick } from 'es-toolkit';
 import type { Block, LessonStep } from '#lessons/scenario';
+import { SUBHEADING } from './blocks';
 import { documentLines } from './document-lines';
 import { FIELDS_BLOCK } from './fence-names';
 import { Findings } from './findings';
@@ -86,7 +87,7 @@ function blockText(block: Block): string {
       return /^\S+$/.test(text) ? text.replace(/^(https?(?=:)|www(?=\.))/, '$&\\') : text;
     }
     case 'heading':
-      return `### ${markdownOfSpans(block.spans)}`;
+      return `### ${markdownOfSpans(block.spans)} ${SUBHEADING}`;
     case 'quote':
       return `> ${markdownOfSpans(block.spans)}`;
     case 'list':

@@ -21,6 +21,7 @@ import { writeMarkdown } from './write';
 const readBack = (lesson: Scenario) =>
   readMarkdown({ text: writeMarkdown(lesson), name: null }).lesson;
 const { entries } = lessonSchema;
+const PICTURE = `data:image/svg+xml;base64,${btoa('<svg></svg>')}`;
 const numRuns = IS_FULL ? 1_000 : 40;
 
 /** As the editor stores it. Null if no file could hold it. */
@@ -53,6 +54,17 @@ test('every built-in scenario reads back the same, and needs no JSON', () => {
 test('an opening without a caption keeps its name when only the Try it follows', () => {
   const lesson = stored({ ...plain, start: { label: 'a', name: 'a', text: '' }, steps: [] });
   expect(readBack(defined(lesson))).toEqual(lesson);
+});
+
+test.each([
+  ['Broker 1 crashes (hard). ', 'Broker 1 crashes (hard).&#32;'],
+  ['1. Broker 1 crashes (hard).', '1\\. Broker 1 crashes (hard).'],
+  ['- so *that* is it', '\\- so \\*that\\* is it'],
+  ['Takeaway: none', 'Takeaway\\: none'],
+  ['linger.ms=5', 'linger.ms=5'],
+])('the caption “%s” is written as it was typed', (text, line) => {
+  const lesson = defined(stored({ ...plain, start: { label: 'a', text } }));
+  expect(writeMarkdown(lesson).split('\n')).toContain(line);
 });
 
 describe.each([...ALL_COMMANDS])('the command %s', (type, { schema }) => {
@@ -90,6 +102,59 @@ describe('a random lesson reads back the same', () => {
       fc
         .record({ start: step, steps: fc.array(entry, { maxLength: 3 }) })
         .map((own) => ({ ...plain, ...own })),
+    );
+  });
+
+  test('with any slides, notes, pictures and carried lessons', async () => {
+    const names = fc.uniqueArray(
+      anyText.filter((name) => !['', '__proto__', 'constructor'].includes(name)),
+      { maxLength: 2 },
+    );
+    const carried = fc.record({ id: fc.constantFrom('mine', 'a-pause', 'my `own`'), start: step });
+    await expectSameAfterReading(
+      fc
+        .tuple(fc.array(step, { maxLength: 3 }), names, fc.array(carried, { maxLength: 1 }))
+        .map(([beats, own, lessons]) => ({
+          ...plain,
+          minutes: 15,
+          steps: beats.map((beat) => ({ command: { type: 'advanceClock', ms: 0 }, beat })),
+          ...(own.length > 0 && {
+            pictures: Object.fromEntries(own.map((name) => [name, PICTURE])),
+          }),
+          ...(lessons.length > 0 && { lessons: lessons.map((each) => ({ ...plain, ...each })) }),
+        })),
+    );
+  });
+
+  test('with any caption, note and slide of plain text, none of which needs JSON', async () => {
+    const words = anyText.filter((text) => text !== '');
+    await fc.assert(
+      fc.property(words, words, words, (text, notes, name) => {
+        const spans = [{ text }];
+        const blocks = [
+          { of: 'paragraph', spans },
+          { of: 'list', items: [{ spans }, { spans, depth: 1 }] },
+          { of: 'code', text: 'a\n\n\t```\n', language: 'sh' },
+          { of: 'picture', name: 'a b.svg', description: text },
+          { of: 'link', href: '#/drills' },
+        ];
+        const lesson = defined(
+          stored({
+            ...plain,
+            start: { label: 'a', name, text, notes },
+            steps: [
+              {
+                command: { type: 'advanceClock', ms: 0 },
+                beat: { label: 'b', text: '', slide: 'decision', blocks },
+              },
+            ],
+            pictures: { 'a b.svg': PICTURE },
+          }),
+        );
+        expect(writeMarkdown(lesson)).not.toContain('step-fields');
+        expect(readBack(lesson), writeMarkdown(lesson)).toEqual(lesson);
+      }),
+      { numRuns },
     );
   });
 

@@ -79,7 +79,7 @@ export async function copyLesson(context: RunContext, { id }: OfLesson): Promise
 export async function addLesson(
   context: RunContext,
   { text, name, keep, isServed = false }: Source & { keep: boolean; isServed?: boolean },
-): Promise<LessonId & { readonly problems: readonly string[] }> {
+): Promise<LessonId & { readonly problems: readonly string[]; readonly notice: string | null }> {
   const label = name ?? t().theLesson;
   let file: LessonFile | undefined;
   try {
@@ -101,7 +101,8 @@ export async function addLesson(
     const id = same?.id ?? (keep ? await freeId(context) : prefix + contentHash(content));
     if (same === undefined) await store.write(id, writeLesson({ ...lesson, id }));
     if (!keep) await tidyGuests(context, id);
-    return { type: 'lessonId', id, problems };
+    const notice = file.notice === null ? null : files().notice(label, file.notice);
+    return { type: 'lessonId', id, problems, notice };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const problem = file?.locate(error) ?? locate(error, text);

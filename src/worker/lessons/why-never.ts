@@ -24,8 +24,13 @@ export function whyNever(track: TrackHandle, commandNumber: CommandNumber): read
     track.frame(end).after.view,
   );
   const why = aim && track.whyNot(end, aim);
-  if (why === null || why.needs === 'time') return [t().waitAdvice];
+  if (why === null || why.needs === 'time') return [t().waitAdvice(longerLimit(command.limitMs))];
   return [why.reason, why.remedy].map((clause) => ended(capitalized(clause)));
+}
+
+/** A limit to suggest, which is well above the one that was not enough. */
+function longerLimit(limitMs: number): string {
+  return `${Math.max(5, 2 * Math.ceil(limitMs / 60_000))}min`;
 }
 
 /** The aim to ask Why not about, for the kind of event that a command waited for. If no broker is named, a fitting one is chosen. */

@@ -17,6 +17,8 @@ export interface Failure {
   readonly advice: string;
   /** For an error in a file, the whole message with its line and column. It is shown in place of `field` and `reason`. */
   readonly sentence?: string;
+  /** Nothing has failed, and the message only informs. */
+  readonly isNotice?: true;
   /** Code is missing or out of date, as after a new deployment, so the message offers a reload. */
   readonly needsReload?: true;
   /** Set if the request named a run that is not open. */

@@ -269,7 +269,7 @@ export interface SimulatorRequests {
   ownLessons: Call<unknown, OwnLessons>;
   addLesson: Call<
     { text: string; name: string | null; keep: boolean; isServed?: boolean },
-    LessonId & { readonly problems: readonly string[] }
+    LessonId & { readonly problems: readonly string[]; readonly notice: string | null }
   >;
   removeServedLessons: Call<{ kept: readonly string[] }, Done>;
   lessonFromOpenRun: Call<OfRun, LessonId>;

@@ -6,6 +6,7 @@ import { isMarkdown } from '#files/markdown/is-markdown';
 import t from '#texts/files';
 import { checkSize, identify, looksLikeOurs, readAs, type Source } from '#files/read-file';
 import { chosen } from '#i18n/texts';
+import { paragraph } from '#i18n/words';
 import { ESSAY_NAME } from '#input/article-link';
 import { essayPath } from '#input/article-path';
 import type { RunContext } from '../../run/context';
@@ -15,6 +16,7 @@ import { editing } from '../editor/editing.svelte';
 import { adoptPlaylist } from '#present/playlists/carried-lessons';
 import { playlistStore } from '#present/playlists/store.svelte.ts';
 import type { Input } from '../../ui/file-opener';
+import { picturesAmong, withDroppedPictures } from './dropped-pictures';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */
 const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boolean>> = {
@@ -28,16 +30,29 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
   },
   lesson: ({ text, name }, { session, runs }) =>
     session.attempt(async () => {
-      const { id, problems } = await session.request({ type: 'addLesson', text, name, keep: true });
+      const { id, problems, notice } = await session.request({
+        type: 'addLesson',
+        text,
+        name,
+        keep: true,
+      });
       // The editor shows each problem at its step, but the author of a document corrects its lines.
       const hasLines = isMarkdown(text, name);
       if (problems.length > 0 && !hasLines) editing.open(id);
       runs.openScenario(id);
-      if (problems.length === 0 || !hasLines) return;
+      if ((problems.length === 0 && notice === null) || !hasLines) return;
       await session.settled();
-      const [sentence = '', ...others] = problems;
+      const [first, ...others] = problems;
+      const sentence = paragraph([first ?? [], notice ?? []].flat());
       const advice = others.length === 0 ? '' : t().moreProblems(others.length);
-      session.failure = { kind: 'input', field: 'file', reason: sentence, sentence, advice };
+      session.failure = {
+        kind: 'input',
+        field: 'file',
+        reason: sentence,
+        sentence,
+        advice,
+        ...(first === undefined && { isNotice: true }),
+      };
     }),
   work: openAllWork,
 };
@@ -53,22 +68,25 @@ export async function openInputs(
   tools: readonly ToolOpener[],
   beforeOpen: () => void,
 ): Promise<void> {
+  const pictures = picturesAmong(inputs);
+  const others = inputs.filter((input) => !pictures.some((picture) => picture === input));
   for (const tool of tools) {
-    if (!(await tool.accepts(inputs))) continue;
+    if (!(await tool.accepts(others))) continue;
     beforeOpen();
     context.session.failure = null;
-    return tool.openInputs(inputs);
+    return tool.openInputs(others);
   }
-  for (const input of inputs.filter((each) => typeof each === 'string' || each instanceof File)) {
+  for (const input of others.filter((each) => typeof each === 'string' || each instanceof File)) {
     if (typeof input === 'string' && !looksLikeOurs(input)) continue;
     beforeOpen();
     context.session.failure = null;
-    if (!(await openInput(input, context, tools))) return;
+    if (!(await openInput(input, pictures, context, tools))) return;
   }
 }
 
 async function openInput(
   input: File | string,
+  pictures: readonly File[],
   context: RunContext,
   tools: readonly ToolOpener[],
 ): Promise<boolean> {
@@ -80,7 +98,10 @@ async function openInput(
       openLink(link);
       return true;
     }
-    const source = await identify(text, name);
+    const source = await identify(
+      isMarkdown(text, name) ? await withDroppedPictures(text, pictures) : text,
+      name,
+    );
     if (isOwnKind(source.kind)) return await OPENERS[source.kind](source, context);
     const [open] = tools.flatMap(({ files }) => files[source.kind] ?? []);
     if (open === undefined) throw new FileError('file', t().unknownKind);

@@ -60,4 +60,7 @@
     overflow-wrap: anywhere;
     overflow-y: auto;
   }
+  p {
+    white-space: pre-line;
+  }
 </style>

@@ -24,6 +24,7 @@ export interface Shell {
 export class ServedLesson {
   /** Why the file as it was last saved cannot be opened. */
   error = $state<string | null>(null);
+  /** What is wrong with the version that opened, and then the notice of what it leaves out. */
   problems = $state.raw<readonly string[]>([]);
   newest = $state.raw<ScenarioSummary | null>(null);
   /** The steps of the versions that this page has shown, because the browser's history still names their frames. */
@@ -90,7 +91,7 @@ export class ServedLesson {
     const { session } = this.context;
     const { name } = file;
     try {
-      const { id, problems } = await session.request({
+      const { id, problems, notice } = await session.request({
         type: 'addLesson',
         text: file.text(),
         name,
@@ -100,7 +101,7 @@ export class ServedLesson {
       await session.refreshCatalogue();
       this.newest = scenarioOf(session.catalogue, id);
       this.error = null;
-      this.problems = problems;
+      this.problems = notice === null ? problems : [...problems, notice];
     } catch (error) {
       if (error instanceof FileError) this.error = error.sentence(name);
       else if (error instanceof RejectedRequest)
