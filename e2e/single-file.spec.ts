@@ -160,7 +160,7 @@ test('a user’s talk keeps its texts, its picture and its lesson @rest', async 
   await test.step('a second start adds no second talk', async () => {
     const again = new SimulatorPage(await page.context().newPage());
     await open(again, `${url}#/playlists`);
-    await expect(again.page.getByRole('link', { name: 'Mine' })).toHaveCount(1);
+    await expect(again.page.getByRole('link', { name: 'Mine', exact: true })).toHaveCount(1);
   });
 });
 
