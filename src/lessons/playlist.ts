@@ -50,16 +50,6 @@ export interface Playlist {
   readonly items: readonly PlaylistItem[];
 }
 
-/** A presentation's position in a talk; `item` counts from 0. */
-export interface PlaylistPosition {
-  readonly playlist: Playlist;
-  readonly item: number;
-  /** The planned duration, if the talk is written for a time slot. */
-  readonly minutes?: number;
-  /** Whether the audience chose this consequence, so that the talk skips the others. */
-  readonly isChosen?: boolean;
-}
-
 /** Where a presentation of a talk begins. `talkId` names the talk as its URL does, and `item` counts from 0. */
 export interface TalkStart {
   readonly talkId: string;
@@ -124,10 +114,4 @@ export function decisionOf(items: readonly PlaylistItem[], item: number): Decisi
   const next = items.findIndex((each, index) => index > at && isSlide(each));
   const choices = slideLines(slide).slice(0, (next < 0 ? items.length : next) - at - 1);
   return item <= at + choices.length ? { at, choices } : null;
-}
-
-/** The choice whose consequence an item is; null for any other item. */
-export function choiceOf(items: readonly PlaylistItem[], item: number): string | null {
-  const decision = decisionOf(items, item);
-  return decision?.choices[item - decision.at - 1] ?? null;
 }

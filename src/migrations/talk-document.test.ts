@@ -89,5 +89,5 @@ test('a note keeps the end of an HTML comment', async () => {
 
 test('the document of any playlist is the same after it was written as Markdown', async () => {
   const items = fc.array(fc.oneof(step, slide), { maxLength: 5 });
-  await fc.assert(fc.asyncProperty(items, (each) => expectWhole({ title: 'Talk', items: each })));
+  await fc.assert(fc.property(items, (each) => expectWhole({ title: 'Talk', items: each })));
 });

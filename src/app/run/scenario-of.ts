@@ -1,6 +1,6 @@
 import type { Catalogue, ScenarioSummary } from '#worker/protocol/index';
 
-export function knownScenarios(catalogue: Catalogue | null): readonly ScenarioSummary[] {
+function knownScenarios(catalogue: Catalogue | null): readonly ScenarioSummary[] {
   if (catalogue === null) return [];
   return [...catalogue.chapters.flatMap(({ scenarios }) => scenarios), ...catalogue.unlisted];
 }
