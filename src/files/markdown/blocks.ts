@@ -33,7 +33,7 @@ const ITEM = /^(?:([-*+•\u25e6\u25aa–—])|\d{1,9}[.)])(?: +|$)/;
 const QUOTE = /^(?:> *)+/;
 /** Word processors escape the mark of a takeaway's quotation. */
 const ESCAPED_QUOTE = /^\\(?=>[ *_]*takeaway)/i;
-const SPACED_RULE = /^([-*_] *){3,}$/;
+const SPACED_RULE = /^([-*_])( *\1){2,}$/;
 /** A bound on the indent bounds the nesting, and so the time that marked takes. */
 const INDENT_MAX = 4 * LIST_DEPTH_MAX;
 
@@ -55,7 +55,7 @@ export function startsBlock(text: string): boolean {
     ITEM,
     QUOTE,
     ESCAPED_QUOTE,
-    /^(::|<<<|\[.*\]:)/,
+    /^([- ]+$|::|<<<|\[.*\]:)/,
   ];
   return starts.some((start) => start.test(text));
 }

@@ -20,7 +20,7 @@ export function isDeckKey(key: string): boolean {
 export function keysIn(lines: readonly Line[]): readonly Line[] {
   const indent = indentOf(lines.find((line) => !/^(#|$)/.test(trimmed(line))));
   return lines.flatMap((each) => {
-    const key = /^([\p{L}_$][^:=：]{0,80})[:=：]/u.exec(trimmed(each))?.[1];
+    const key = /^["']?([\p{L}_$][^:=："']{0,80})["']?[:=：]/u.exec(trimmed(each))?.[1];
     return key === undefined || indentOf(each) > indent
       ? []
       : { line: each.line, text: key.replaceAll('\\', '').trim() };

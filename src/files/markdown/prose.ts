@@ -31,8 +31,11 @@ export function markdownOf(text: string): string {
   return markdownOfSpans(text === '' ? [] : [{ text }]);
 }
 
-/** The same for a text in styles. Not every order of styles has a spelling. */
-export function markdownOfSpans(spans: Spans): string {
+/** The same for a text in styles. Not every order of styles has a spelling. `fits` rules out those that its place would misread. */
+export function markdownOfSpans(
+  spans: Spans,
+  fits: (line: string) => boolean = () => true,
+): string {
   const lines = SPELLINGS.map((spell) => {
     const parts = spans.map(({ text, style }) => {
       if (style === 'code') return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
@@ -47,7 +50,7 @@ export function markdownOfSpans(spans: Spans): string {
     !/<!--|^<[a-z/]/i.test(line.replace(/\\.|`[^`]*`/g, '_')) && !startsBlock(line);
   const readsBack = (line: string) =>
     [false, true].every((dropsTags) => isEqual(inlineOf(line, { dropsTags }).spans, spans));
-  return lines.find((line) => isText(line) && readsBack(line)) ?? lines.at(-1) ?? '';
+  return lines.find((line) => isText(line) && fits(line) && readsBack(line)) ?? lines.at(-1) ?? '';
 }
 
 export function entityOf(character: string): string {

@@ -431,6 +431,7 @@ test('a document past the limit is refused, and no hostile one within it breaks 
     '<!--',
     '<!---->',
     '![',
+    '**a _',
     '- > ',
     '1. ',
     '{#',
@@ -443,6 +444,7 @@ test('a document past the limit is refused, and no hostile one within it breaks 
     for (const text of [
       filler + step('produce a'),
       step(filler),
+      `${filler.slice(0, 9_000)}\n${step('produce a')}`,
       `## ${filler}\n- ${filler}`,
       withHead(`title: a\n${filler}`),
       step('produce a') + block('predict isr', filler),

@@ -21,8 +21,9 @@ export interface InlineOptions {
   readonly dropsTags?: boolean;
 }
 
-/** A longer text keeps its marks, because the time that Markdown's emphasis takes grows with the square. */
+/** A text that is longer or has more marks keeps them, because the time for emphasis and links grows faster than the square. */
 const SPELLING_MAX = BLOCK_TEXT_MAX;
+const MARKS_MAX = 200;
 const ENTITIES = new Map(
   Object.entries({
     ...{ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ', copy: '©', times: '×' },
@@ -58,7 +59,8 @@ export function inlineOf(markdown: string, { links, dropsTags }: InlineOptions =
   const line = joined(markdown.replaceAll('\\\n', '\n')).replace(/ {2,}/g, ' ').trim();
   const route = /^<(#\/[^\s<>]*)>$/.exec(line)?.[1];
   if (route !== undefined) return { spans: [{ text: route }], pictures: [], href: route };
-  if (line.length > SPELLING_MAX) return { spans: plainSpans(line), pictures: [], href: null };
+  const isHuge = line.length > SPELLING_MAX || line.replace(/\\.|[^*_~[]/g, '').length > MARKS_MAX;
+  if (isHuge) return { spans: plainSpans(line), pictures: [], href: null };
   const lexer = new Lexer({ gfm: true, tokenizer: new InlineTokenizer() });
   if (links !== undefined) lexer.tokens.links = links;
   const tokens = lexer.inlineTokens(line) as MarkedToken[];

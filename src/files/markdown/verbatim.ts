@@ -29,6 +29,8 @@ const OWN_INFO = /^(run|predict|replay|include|try\d?|challenge|course)\b/i;
 const TAGS = new RegExp(`^(?:${TAG.source} *)+$`, 'i');
 /** Slidev's slots and imported snippets. */
 const SLIDEV_LINE = /^(::[\w-]+::$|<<< )/;
+/** Each comment copies the rest of its line, so any further ones stay text. */
+const LINE_COMMENTS_MAX = 50;
 const TAG_LINES_MAX = 20;
 const TAGS_LENGTH_MAX = 2_000;
 
@@ -73,7 +75,10 @@ export function splitVerbatim(document: readonly SourceLine[]) {
     if (element !== undefined && cut(at, 0, `</${element}>`) !== null)
       parts.push({ kind: 'markup', line, text: `<${element}>` });
     const opening = /\\.|``.*?``|`[^`]*`|<!--/g;
-    for (let found; (found = opening.exec(lines[at]?.text ?? ''));) {
+    const most = parts.length + LINE_COMMENTS_MAX;
+    while (parts.length < most) {
+      const found = opening.exec(lines[at]?.text ?? '');
+      if (found === null) break;
       const comment = found[0] === '<!--' ? cut(at, found.index, '-->') : null;
       if (comment === null) continue;
       parts.push({ kind: 'comment', line, text: comment.slice('<!--'.length) });

@@ -10,6 +10,7 @@ import { definitionOf, labelOf, pictureNameOf } from './pictures';
 import { readPlays, writePlays } from './plays';
 import { markdownOf, markdownOfSpans } from './prose';
 import { outlineOf } from './sections';
+import { inlineOf } from './spans';
 import { quoted } from './words';
 import { readsBack } from './write-line';
 
@@ -17,6 +18,7 @@ import { readsBack } from './write-line';
 const SHOWN = ['text', 'blocks', 'slide', 'replay', 'include'] as const;
 
 export interface Surroundings {
+  readonly isOpening: boolean;
   readonly hasCommands: boolean;
   readonly pictureNames: readonly string[];
   readonly carriedIds: readonly string[];
@@ -29,7 +31,10 @@ export function writeShown(step: LessonStep, surroundings: Surroundings) {
   const parts = [plays ? fenced(...plays) : '', markdownOf(text), ...blocks.map(blockText)];
   const comment = notes ? commentOf(notes) : '';
   const wanted = pick(step, SHOWN);
-  const isSpelled = readsBack(wanted, () => readShown(parts, step, surroundings));
+  // A replay is never read as the opening, because it has no commands to play again.
+  const isSpelled =
+    !(surroundings.isOpening && step.replay) &&
+    readsBack(wanted, () => readShown(parts, step, surroundings));
   const json = { ...(!isSpelled && wanted), ...(notes === '' && { notes }) };
   return {
     slide: isSpelled ? (step.slide ?? null) : null,
@@ -81,11 +86,9 @@ function readShown(
 
 function blockText(block: Block): string {
   switch (block.of) {
-    case 'paragraph': {
+    case 'paragraph':
       // A paragraph that is only a URL would be a link.
-      const text = markdownOfSpans(block.spans);
-      return /^\S+$/.test(text) ? text.replace(/^(https?(?=:)|www(?=\.))/, '$&\\') : text;
-    }
+      return markdownOfSpans(block.spans, (line) => inlineOf(line).href === null);
     case 'heading':
       return `### ${markdownOfSpans(block.spans)} ${SUBHEADING}`;
     case 'quote':
@@ -108,7 +111,10 @@ function blockText(block: Block): string {
     case 'code':
       return fenced(block.language ?? '', block.text.split('\n'));
     case 'picture': {
-      const description = markdownOf(block.description).replace(/(?<!\\)[[\]]/g, '\\$&');
+      const description = markdownOfSpans(
+        [{ text: block.description }],
+        (line) => !/[\\[\]`<]/.test(line),
+      );
       return `![${description}][${labelOf(block.name)}]`;
     }
     case 'link':

@@ -111,6 +111,7 @@ function sectionOf(
   const shown =
     step &&
     writeShown(step, {
+      isOpening: entries.length === 0,
       hasCommands: commands.length > 0,
       pictureNames: Object.keys(pictures),
       carriedIds: lessons.map(({ id }) => id),
