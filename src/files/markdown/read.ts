@@ -123,10 +123,11 @@ function lessonFields(
     if (fields[list] !== story[list] && story[list].length > 0)
       findings.add(errorAt(partOf(head, list)?.line ?? 1, t().givenTwice(list)));
   }
-  // The reader of a lesson's fields stops at the first error.
-  for (const [field, value] of own.filter(([name]) => name !== 'title'))
-    if (value !== null && field !== 'unplaced')
-      findings.attempt(lines, () => readField<unknown>(entries[field], value, field));
+  // `readLesson` stops at its first error, so each field is checked here too. It must first complete `title` and upgrade `unplaced`.
+  for (const [field, value] of own) {
+    if (value === null || field === 'title' || field === 'unplaced') continue;
+    findings.attempt(lines, () => readField<unknown>(entries[field], value, field));
+  }
   return fields;
 }
 
