@@ -126,6 +126,7 @@ test('an include takes along the steps in its range, and none of their captions 
       (marker) => !/^@(first|last|title)/.test(marker),
     );
   expect(await carried({ from: '@SHOWN-name', to: '@shown-name' }, 'In my words.')).toEqual([
+    '@omitted-headline',
     '@shown-name',
   ]);
   expect(await carried({ to: '@omitted-label' })).toEqual(

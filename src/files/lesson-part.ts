@@ -10,7 +10,7 @@ import { choicesOf, shownBlocks } from '#lessons/slide';
 
 /** What the includes of `document` show of a lesson. Of a step that they fast-forward, that is the headline, and of one that they retell, no words. */
 export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
-  const { named, last, played, questions, hasTryIt } = shownIn(lesson, document);
+  const { named, last, lastOmitted, played, questions, hasTryIt } = shownIn(lesson, document);
   // A label is often made from the step's heading.
   const labels = new Map<string, string>();
   for (const { commandNumber, step } of lessonStepsOf(lesson)) {
@@ -25,10 +25,9 @@ export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
   const hasLeadIn = lessonStepsOf(part)
     .slice(0, 3)
     .some(({ step }) => step.subject?.topics?.includes('fetch'));
-  const lastPlayed = Math.max(-1, ...played);
   const captionOf = (text: string, at: CommandNumber): string => {
     if (played.has(at)) return text;
-    if (at > lastPlayed || (at === 0 && !hasLeadIn)) return '';
+    if (at > lastOmitted || (at === 0 && !hasLeadIn)) return '';
     // A caption also stays while the talk waits for the question, or plays the lead-in, that comes next.
     return (at === 0 ? played : questions).has(at + 1) ? text : firstSentence(text);
   };
@@ -83,6 +82,8 @@ function shownIn(lesson: Scenario, document: Scenario) {
     /** The labels and names by which includes refer to steps, in lower case. */
     named: new Set<string>(),
     last: 0,
+    /** The last step that comes before an include, and so may be fast-forwarded. */
+    lastOmitted: -1,
     /** The commands that play with their own captions, and those before which a question is asked. */
     played: new Set<CommandNumber>(),
     questions: new Set<CommandNumber>(),
@@ -109,6 +110,7 @@ function shownIn(lesson: Scenario, document: Scenario) {
       if (lesson.steps[at - 1]?.question) shown.questions.add(at);
     }
     shown.last = Math.max(shown.last, last);
+    shown.lastOmitted = Math.max(shown.lastOmitted, before);
     if (!isConsequence) seen = last;
   }
   return shown;

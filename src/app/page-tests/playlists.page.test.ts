@@ -260,7 +260,7 @@ test('a ready-made talk is presented in one click, and its copy can be edited @f
   await open('#/teach');
   await click(link('Choose a talk'));
   await click(button('Present the 5-minute talk'));
-  await expect.poll(() => location.hash).toBe('#/kafka/how-a-record-is-committed/0');
+  await expect.poll(() => location.hash).toBe('#/kafka/talk-5/0');
   await expectText('slide', /^An overview of Kafka replication/);
   await press('PageDown');
   await expectText('slide', /^Committing a record/);
