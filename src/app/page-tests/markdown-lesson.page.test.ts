@@ -57,3 +57,10 @@ test('a lesson with a failed expectation opens, and shows the line and the real 
   await expectText('caption-text', '<u>Three</u> brokers');
   expect(document.querySelector('u')).toBeNull();
 });
+
+test('a document with another program’s keys opens, and a notice names them', async () => {
+  await openFile(EXAMPLE.replace('brokers: 3', 'tags: [kafka]'));
+  await expectText('title', 'The leader crashes');
+  await expectText('failure', 'These keys of other programs are ignored: tags.');
+  expect(document.querySelector('[data-testid=failure].bad')).toBeNull();
+});
