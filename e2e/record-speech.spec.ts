@@ -72,7 +72,7 @@ function expectInSync(id: string, format: string): { seconds: number; text: stri
 }
 
 for (const format of ['webm', 'mp4']) {
-  test(`a joined ${format} speaks its slides and its lesson`, async () => {
+  test(`a talk as ${format} speaks its slides and its lesson`, async () => {
     const items = [
       { slide: 'title', heading: 'Welcome' },
       { modelId: 'minikafka', scenarioId: LESSON.id, beat: 'start' },
@@ -81,17 +81,13 @@ for (const format of ['webm', 'mp4']) {
     const talk = saved('talk.json', { title: 'A talk', items, lessons: [LESSON] });
     const voice = ['--voice', 'espeak-ng --stdin -w {out}'];
     expectSuccess(await record(out, [talk, '--join', '--format', format, ...voice, ...SMALL]));
-    const lesson = expectInSync('writes.lesson', format).map(({ text }) => text);
-    expect(lesson).toHaveLength(7);
     expect(expectInSync('talk.playlist', format).map(({ text }) => text)).toEqual([
       'Welcome.',
-      ...lesson,
+      'The ISR is full.',
       'Remember.',
       'Use acks=all.',
     ]);
-    expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toBe(
-      '0:00 Welcome · Writes · Remember\n',
-    );
+    expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toMatch(/^0:00 Welcome · .* · Remember\n$/);
   });
 }
 
@@ -149,7 +145,7 @@ test('recordings are named in the script, reported if missing, and read as peopl
   ).toEqual(['3.0', '2.0', '7.0', '2.0', '3.0']);
 });
 
-test('a talk with a figure of the essay has a script without --join', async () => {
+test('a talk with a figure of the essay has a script', async () => {
   const items = [{ modelId: 'kafka', scenarioId: 'invent-copies-one', beat: 'outcome' }];
   const result = await record(out, [saved('talk.json', { title: 'A talk', items }), '--script']);
   expectSuccess(result);

@@ -1,7 +1,9 @@
-import { TALK_IDS } from '#content/talks/ids';
+import { comparisons } from '#content/comparisons/index';
+import { modelPairs } from '#content/comparisons/model-pairs';
+import { isTalkId, TALK_IDS } from '#content/talks/ids';
 import { talkLoaders } from '#content/talks/loaders';
 import { writeLesson } from '#files/lesson-format';
-import { linkRouteOf } from '#files/link-route';
+import { comparisonHashOf, linkRouteOf } from '#files/link-route';
 import { readAs } from '#files/read-file';
 import type { ExportSubject } from '#files/single-file';
 import { writePlaylist } from '#files/write-playlist';
@@ -9,6 +11,7 @@ import { lessonIn } from '#worker/lessons/file-problems';
 import { shareCodeOf } from '#worker/links/write-link';
 import { writeRunFile, unstoredRun } from '#worker/runs/run-file';
 import { lessonWithPublicLinks, slidesLosingLinks, withPublicLinks } from '#files/slide-link';
+import { lessonStepsOf } from '#lessons/check';
 import { series } from '#i18n/words';
 import { siteUrlOf } from '#site/document';
 import t from '#texts/slides';
@@ -28,17 +31,22 @@ export function talkIds(): string {
   return TALK_IDS.join(', ');
 }
 
+/** The ready-made talk that an id or a link names; null if it names none. Throws CliError for a misspelt id. */
+export function talkIdOf(arg: string): string | null {
+  if (existsSync(arg)) return null;
+  const route = linkRouteOf(arg);
+  const id = route?.page === 'playlists' || route?.kind === 'scenario' ? route.id : arg;
+  if (isTalkId(id)) return id;
+  if (!/^talk[\w-]*$/.test(arg)) return null;
+  throw new CliError(`There is no file and no talk “${arg}”. The ready-made talks are ${talkIds()}.`);
+}
+
 /** What an argument of `isrscope export` stands for. A user's lessons and runs are replayed, so that they are known to open. Throws CliError. */
 export async function exportSubjectOf(arg: string, context: Context): Promise<ExportSubject> {
-  const route = linkRouteOf(arg);
-  const talk = existsSync(arg)
-    ? undefined
-    : await talkLoaders.get(route?.page === 'playlists' ? route.id : arg)?.();
+  const talk = await talkLoaders.get(talkIdOf(arg) ?? '')?.();
   if (talk !== undefined) return { kind: 'ready-made-talk', title: talk.title, id: talk.id };
-  if (/^talk[\w-]*$/.test(arg) && !existsSync(arg))
-    throw new CliError(
-      `There is no file and no talk “${arg}”. The ready-made talks are ${talkIds()}.`,
-    );
+  const hash = comparisonHashOf(arg);
+  if (hash !== null) return comparisonSubject(hash);
   const input = await inputOf(arg, context);
   const subjects: ExportSubject[] = [];
   for (const playable of await playablesIn(input, context))
@@ -46,14 +54,27 @@ export async function exportSubjectOf(arg: string, context: Context): Promise<Ex
   if ('source' in input && input.source.kind === 'playlist') {
     const { title, items, lessons } = readAs('playlist', input.source);
     const siteUrl = siteUrlOf(process.env['SITE_URL']);
-    const unlinked = slidesLosingLinks(items, siteUrl).map(t().quoted);
-    if (unlinked.length > 0) context.warn(`isrscope: ${t().linksNeedSiteUrl(series(unlinked))}`);
+    warnOfLinks(slidesLosingLinks(items, siteUrl), context);
     const playlist = { title, items: withPublicLinks(items, siteUrl) };
     return { kind: 'playlist', title, text: writePlaylist(playlist, lessons.map(writeLesson)) };
   }
   const [subject] = subjects;
   if (subject === undefined) throw new Error(`“${arg}” has nothing to play.`);
   return subject;
+}
+
+/** Only the page can tell whether it can compare the runs that a `compare` route names. */
+function comparisonSubject(hash: string): ExportSubject {
+  const [, page, id] = hash.split('/');
+  const known = (page === 'kips' ? comparisons : modelPairs).find((each) => each.id === id);
+  if (known === undefined && page !== 'compare')
+    throw new CliError(`There is no comparison “${hash.slice(2)}”.`);
+  return { kind: 'comparison', title: known?.title ?? '', hash };
+}
+
+function warnOfLinks(headings: readonly string[], context: Context): void {
+  if (headings.length > 0)
+    context.warn(`isrscope: ${t().linksNeedSiteUrl(series(headings.map(t().quoted)))}`);
 }
 
 async function subjectOf(playable: Playable, context: Context): Promise<ExportSubject> {
@@ -70,10 +91,13 @@ async function subjectOf(playable: Playable, context: Context): Promise<ExportSu
     const code = playable.link && (await shareCodeOf(linkContentOf(playable, track), track, frame));
     return { kind: 'run', title, modelId, text, shareCode: code ?? undefined };
   }
-  const lesson = lessonWithPublicLinks(
-    lessonIn(playable, track),
-    siteUrlOf(process.env['SITE_URL']),
+  const given = lessonIn(playable, track);
+  const lesson = lessonWithPublicLinks(given, siteUrlOf(process.env['SITE_URL']));
+  const kept = lessonStepsOf(lesson);
+  const unlinked = lessonStepsOf(given).filter(
+    ({ step }, at) => step.blocks?.length !== kept[at]?.step.blocks?.length,
   );
+  warnOfLinks(unlinked.map(({ step }) => step.name ?? step.label), context);
   return {
     kind: 'lesson',
     title: lesson.title,

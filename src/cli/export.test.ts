@@ -6,6 +6,7 @@ import { readAs } from '#files/read-file';
 import { readSubject } from '#files/single-file';
 import { EXPORTED_RUN, PLAYLIST } from '#files/testing/samples';
 import { writePlaylist } from '#files/write-playlist';
+import { optionsOf } from '#video/recorder/options';
 import { cli, withRecorder } from './testing/terminal';
 
 const LESSON = readFileSync('src/files/markdown/testing/example.md', 'utf8');
@@ -43,6 +44,7 @@ test.each([
     PLAYLIST,
     { kind: 'playlist', text: PLAYLIST.replace(/,"note":"[^"]*"/, '').replace('/1', '/8') },
   ],
+  ['kips/lost-record', '', { kind: 'comparison', hash: '#/kips/lost-record' }],
   ['-', EXPORTED_RUN, { kind: 'run', modelId: 'minikafka', title: 'Café €5' }],
 ])('exports %s (%#)', async (name, stdin, subject) => {
   expect(await exported(name, stdin)).toMatchObject(subject);
@@ -99,6 +101,26 @@ test('.pptx and .pdf are made by the page, whose warnings and errors are passed 
   expect(readdirSync(folder)).not.toContain('b.pdf');
 });
 
+test('a video is made by the recorder, and only the video is kept', async () => {
+  const recorder = withRecorder({
+    async record(args, resolveNames) {
+      const { out, format, theme, lengthMs } = optionsOf([...args]);
+      const { subjects } = await resolveNames([]);
+      writeFileSync(join(out, `any.${format}`), JSON.stringify({ subjects, theme, lengthMs }));
+      writeFileSync(join(out, 'any.vtt'), '');
+      return 0;
+    },
+  });
+  const args = ['kips/lost-record', '--out', at('x.mp4'), '--dark', '--length', '90'];
+  expect(await cli(['export', ...args], '', recorder)).toMatchObject({ code: 0, stderr: '' });
+  expect(JSON.parse(readFileSync(at('x.mp4'), 'utf8'))).toEqual({
+    subjects: ['#/kips/lost-record'],
+    theme: 'dark',
+    lengthMs: 90_000,
+  });
+  expect(readdirSync(folder).sort()).toEqual(['site', 'x.mp4']);
+});
+
 test('an error is explained, and leaves every file as it was', async () => {
   writeFileSync(at('talk.html'), PLAYLIST);
   mkdirSync(at('folder.html'));
@@ -109,7 +131,10 @@ test('an error is explained, and leaves every file as it was', async () => {
     [['talk-15', '--out', at('out.txt')], 2, 'must end with .html'],
     [['talk-15', ...out, '--lang', 'xx'], 2, '--lang is “xx”'],
     [['talk15', ...out], 2, 'talk-15'],
-    [['talk-15', ...out, '--dark'], 2, 'do not apply'],
+    [['talk-15', ...out, '--dark'], 2, '--dark does not apply to .html'],
+    [['talk-15', ...out, '--length', '90'], 2, 'only to .mp4'],
+    [['talk-15', '--out', at('out.mp4'), '--length', 'long'], 2, 'number of seconds'],
+    [['kips/unknown', ...out], 2, 'kips/unknown'],
     [[at('talk.html'), '--out', `${folder}/./talk.html`], 2, 'is the input'],
     [['talk-15', '--out', at('missing/out.html')], 1, 'its folder does not exist'],
     [['talk-15', '--out', at('folder.html')], 1, 'Cannot write'],

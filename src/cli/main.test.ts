@@ -180,12 +180,11 @@ test('record passes scenarios and files to the recorder, each file under a name 
   const run = file('My run.isrscope.json', EXPORTED_RUN);
   const { stdout } = await cli(['record', file('list.json', PLAYLIST), run, run]);
   expect(JSON.parse(stdout)).toMatchObject({
-    subjects: ['slow-follower', { id: 'my-run.run' }, { id: 'my-run.2.run' }],
-    playlist: null,
+    subjects: [{ id: 'list.playlist' }, { id: 'my-run.run' }, { id: 'my-run.2.run' }],
   });
 });
 
-test('record keeps a playlist’s slides, and gives each scenario the section of its first step', async () => {
+test('record takes a talk as one document', async () => {
   const step = (scenarioId: string) => ({ modelId: 'kafka', scenarioId, beat: 'start' });
   const items = [
     { slide: 'title', heading: 'Welcome' },
@@ -195,29 +194,18 @@ test('record keeps a playlist’s slides, and gives each scenario the section of
     step('slow-follower'),
     { slide: 'summary', heading: 'Remember' },
   ];
-  const slide = (number: number, at: number) => ({
-    id: `slide-${number}`,
-    section: null,
-    slide: { text: '', note: '', ...items[at] },
-  });
   const talk = file('Monday.playlist.json', JSON.stringify({ title: 'A talk', items }));
-  expect(JSON.parse((await cli(['record', talk])).stdout)).toEqual({
-    subjects: ['log-truncation', 'slow-follower'],
-    playlist: {
-      id: 'monday.playlist',
-      title: 'A talk',
-      chapters: [
-        slide(1, 0),
-        { id: 'log-truncation', section: null },
-        slide(2, 2),
-        { id: 'slow-follower', section: 'Faults' },
-        slide(3, 5),
-      ],
-    },
-  });
+  const { subjects } = JSON.parse((await cli(['record', talk, 'talk-15'])).stdout) as {
+    subjects: [{ text: string }, string];
+  };
+  expect(subjects).toMatchObject([{ id: 'monday.playlist', isLesson: true }, 'talk-15']);
+  const { start, steps } = readAs('lesson', { text: subjects[0].text, name: null });
+  expect([start, ...steps.map(({ beat }) => beat)].map((each) => each?.include?.scenario ?? each?.name)).toEqual(
+    ['Welcome', 'log-truncation', 'Faults', 'log-truncation', 'slow-follower', 'Remember'],
+  );
 });
 
-test('record takes a Try it by its link, by its position and from a playlist', async () => {
+test('record takes a Try it by its link and by its position', async () => {
   const lesson = 'follower-leaves-the-isr';
   const recorded = async (name: string): Promise<unknown> =>
     JSON.parse((await cli(['record', name])).stdout);
@@ -225,15 +213,6 @@ test('record takes a Try it by its link, by its position and from a playlist', a
   const sweep = { id: `${lesson}.try-20000`, lesson, tryAt };
   for (const prefix of ['', 'kafka/', 'https://tools.example/#/kafka/'])
     expect(await recorded(`${prefix}${lesson}/${tryAt}`)).toMatchObject({ subjects: [sweep] });
-  const items = [tryAt, 'start', 'try-5000-20000'].map((label) => ({
-    modelId: 'kafka',
-    scenarioId: lesson,
-    beat: label,
-  }));
-  expect(await recorded(file('try.json', JSON.stringify({ items })))).toMatchObject({
-    subjects: [sweep, lesson],
-    playlist: { chapters: [{ id: sweep.id }, { id: lesson }] },
-  });
   for (const prefix of ['', 'kafka/', 'https://tools.example/#/kafka/'])
     expect(await recorded(`${prefix}leader-and-followers/try2-5-1`)).toMatchObject({
       subjects: [{ id: 'leader-and-followers.try-1', tryAt: 'try-5-1', namedAt: 'try2-5-1' }],
@@ -249,7 +228,7 @@ test('run, record and link accept a playlist with slides', async () => {
   expect((await identify(link, null)).text).toContain(JSON.stringify(slide));
   expect(await cli(['run', link])).toEqual(await cli(['run', 'slow-follower']));
   expect(JSON.parse((await cli(['record', talk])).stdout)).toMatchObject({
-    subjects: ['slow-follower'],
+    subjects: [{ id: 'slides.playlist' }],
   });
   expect(await cli(['run', '-'], JSON.stringify({ items: [slide] }))).toMatchObject({
     code: 2,

@@ -10,6 +10,7 @@ import { readTryPosition, TRY_LABEL } from '#input/try-position';
 import { optionsOf } from '#lessons/try-it/try-it';
 import { upgradeLabel } from '#migrations/renamed';
 import { differs } from '#worker/links/checksum';
+import { talkIdOf } from './export-subject';
 import { checkProblems, inputOf, playablesIn, replay, type Playable } from './sources';
 import {
   CliError,
@@ -52,9 +53,9 @@ export async function resolveNames(names: readonly string[], context: Context): 
   const subjects: Subject[] = [];
   const taken = new Set<string>();
   for (const name of names) {
-    const hash = comparisonHashOf(name);
-    if (hash !== null) {
-      subjects.push(hash);
+    const builtIn = talkIdOf(name) ?? comparisonHashOf(name);
+    if (builtIn !== null) {
+      subjects.push(builtIn);
       continue;
     }
     const { base, tryAt, namedAt } = splitPosition(name);

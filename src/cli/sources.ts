@@ -107,7 +107,7 @@ const PLAYABLES: Record<
   },
 };
 
-/** Only warns, because whole scenarios are replayed and recorded, whichever of their steps a talk names. */
+/** Only warns, because whole scenarios are replayed, and a video leaves out a step that does not exist. */
 function warnAboutItems(
   items: readonly PlaylistItem[],
   playables: readonly Playable[],

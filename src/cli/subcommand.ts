@@ -52,7 +52,7 @@ export interface DeckRequest {
 }
 
 export interface ResolvedNames {
-  /** A string is a scenario's id or the end of a comparison's URL. */
+  /** A string is the id of a scenario or a talk, or the hash of a comparison. */
   readonly subjects: readonly (string | RunToRecord | TryToRecord)[];
 }
 

@@ -1,5 +1,6 @@
 import { partOf } from '#content/course/order';
 import { isFigureLesson } from '#content/essay/figure-lessons';
+import { isTalkId } from '#content/talks/ids';
 import { articlePath, essayPath } from '#input/article-path';
 import { isUserLessonId } from '#lessons/user-lesson';
 import type { RunInfo } from '#worker/protocol/index';
@@ -11,6 +12,7 @@ import type { VideoScript } from './layout/script';
 export function pathOfRun(run: RunInfo): string | undefined {
   const { modelId, scenarioId, language } = run;
   if (isOwn(run) || scenarioId === null || isUserLessonId(scenarioId)) return undefined;
+  if (isTalkId(scenarioId)) return undefined;
   if (isFigureLesson(scenarioId)) return essayPath(language);
   return articlePath({ modelId, scenarioId }, partOf(scenarioId) === undefined ? 'en' : language);
 }

@@ -2,6 +2,7 @@
 import { verdictText } from '#app/features/compare/layout/caption';
 import type { Cue } from '#cues/cue';
 import type { CuedDocument } from '#cues/document.svelte.ts';
+import type { CueList } from '#cues/list';
 import { cueOfStop } from '#cues/run-cues';
 import { answerLine, letterOf } from '#cues/stops';
 import { withPublicLink } from '#files/slide-link';
@@ -45,7 +46,7 @@ function withPublicLinks(slide: Slide, siteUrl: string | null): Slide {
 
 /** What an export leaves out of a document. `advice` says it of the links on slides with these headings. */
 export function warningsOf(
-  { cues, problems }: CuedDocument,
+  { cues, problems }: CueList,
   siteUrl: string | null,
   advice: (headings: string) => string,
 ): readonly string[] {

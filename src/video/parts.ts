@@ -6,10 +6,11 @@ import type { ComparisonCue, Cue, QuestionCue, StepCue, TryCue } from '#cues/cue
 import { movesOf as movesOfCue } from '#cues/scene';
 import { figureWording } from '#present/figure-wording';
 import t from '#texts/present';
-import type { FrameData, FrameSentence } from '#worker/protocol/index';
+import type { FrameData, FrameSentence, RunInfo } from '#worker/protocol/index';
 import { captionOf, isLesson } from './exported-cues';
+import { harmOf, lossAt } from './harm';
 import { videoMs } from './layout/frames';
-import { harmOf, movesOf, scaled, type Reached } from './layout/motion';
+import { movesOf, scaled } from './layout/motion';
 import { textCaption, type Part, type Prelude } from './layout/script';
 import type { Size } from './layout/size';
 import { spansOf } from './layout/spans';
@@ -29,8 +30,8 @@ export interface Survey {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** One part for each cue. Throws if the worker rejects a request. */
-export async function partsOfCues(cues: readonly Cue[], survey: Survey): Promise<Part[]> {
+/** One part for each cue. `own` is the document's own run. Throws if the worker rejects a request. */
+export async function partsOfCues(cues: readonly Cue[], own: RunInfo | null, survey: Survey): Promise<Part[]> {
   const parts: Part[] = [];
   for (const [at, cue] of cues.entries()) {
     survey.signal?.throwIfAborted();
@@ -38,7 +39,7 @@ export async function partsOfCues(cues: readonly Cue[], survey: Survey): Promise
     const part = { ...still, words: captionOf(cue, ''), motion: [], events: [] };
     if (cue.kind === 'slide') parts.push(part);
     else if (cue.kind === 'comparison') parts.push({ ...part, ...(await compared(cue, survey)) });
-    else parts.push({ ...part, ...(await played(cue, cues[at - 1], survey)) });
+    else parts.push({ ...part, ...(await played(cue, { previous: cues[at - 1], own }, survey)) });
   }
   return parts;
 }
@@ -52,7 +53,7 @@ async function compared(cue: Cue & ComparisonCue, { session }: Survey) {
   return { from, frame, preludes: [{ words, motion }], harm: isOutcome ? 1 : 0 };
 }
 
-async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
+async function played(cue: RunCue, { previous, own }: { previous: Cue | undefined; own: RunInfo | null }, survey: Survey) {
   const { run, from, frame, legs } = cue;
   const { runId } = run;
   const sentences = await allPages(
@@ -73,7 +74,9 @@ async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
   });
   const step = cue.kind === 'step' ? run.steps.find((each) => each.frame === frame) : undefined;
   const eventAt = step?.eventAt ?? (step === undefined && cue.kind === 'step' ? 0 : frame);
-  const events = sentences.slice(frame === 0 ? 0 : (legs.at(-2)?.frame ?? from) - from + 1);
+  const skipped = (legs.at(-2)?.frame ?? from) - from;
+  const events = sentences.slice(frame === 0 ? 0 : skipped + 1);
+  const losses = reached.slice(skipped).map(({ loss }) => loss);
   const isOnStage = previous?.kind === 'step' || previous?.kind === 'question';
   // In a run without an author, the state is told until a step's event.
   const before = step?.automatic === undefined && isLesson(run) ? cue.name : summaryAt(from);
@@ -86,7 +89,7 @@ async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
     events,
     eventAt,
     before: cue.kind === 'result' ? cue.run.tryIt.question : before,
-    harm: cue.kind === 'step' ? harmOf(events) : 0,
+    harm: cue.kind === 'step' ? harmOf(events, losses, run === own) : 0,
     follows: isOnStage && previous.run === run && previous.frame === from && legs.length === 1,
     ...(cue.kind === 'step' && step === undefined && { lineLabel: `frame ${frame}` }),
   };
@@ -97,7 +100,7 @@ export function headlineOf(frame: FrameSentence | undefined): string {
 }
 
 /** The transition to each frame of a cue's movement. */
-async function reachedBy({ run, from, frame }: RunCue, survey: Survey): Promise<Reached[]> {
+async function reachedBy({ run, from, frame }: RunCue, survey: Survey) {
   const { session, size, signal } = survey;
   const { runId } = run;
   const durations = await allPages(
@@ -108,19 +111,21 @@ async function reachedBy({ run, from, frame }: RunCue, survey: Survey): Promise<
   const faults = new Set((await session.request({ type: 'faultFrames', runId })).frames);
   const movementOf = movementsOn(stageArea(size, run), figureWording(run.scenarioId));
   let before: FrameData | null = null;
-  const spans = await allPages(from, Math.min(frame + 1, MEASURED_FRAMES_MAX), async (range) => {
+  const measured = await allPages(from, Math.min(frame + 1, MEASURED_FRAMES_MAX), async (range) => {
     signal?.throwIfAborted();
     const to = Math.min(range.to, range.from + FRAMES_AT_ONCE);
     const { frames } = await session.request({ type: 'frames', runId, from: range.from, to });
     return frames.map((each) => {
       const moment = { before, frame: each };
       before = each;
-      return each.index === from ? [] : spansOf(each, (phase) => movementOf(moment, phase));
+      if (moment.before === null) return { loss: 0 };
+      const spans = spansOf(each, (phase) => movementOf(moment, phase));
+      return { spans, loss: lossAt(moment.before, each) };
     });
   });
   return durations.map((ms, at) => {
     const index = from + 1 + at;
-    return { frame: index, ms, spans: spans[at + 1], isFault: faults.has(index) };
+    return { frame: index, ms, loss: 0, ...measured[at + 1], isFault: faults.has(index) };
   });
 }
 

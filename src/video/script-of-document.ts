@@ -31,7 +31,7 @@ export async function videoOf(
   const cues = exportedCues(document, survey.siteUrl).filter(isShown);
   const [first, last] = [cues[0], cues.at(-1)];
   const closing = last?.kind === 'slide' && last.label === CLOSING_LABEL ? last.slide : undefined;
-  const parts = await partsOfCues(closing && cues.length > 1 ? cues.slice(0, -1) : cues, survey);
+  const parts = await partsOfCues(closing && cues.length > 1 ? cues.slice(0, -1) : cues, run, survey);
   const script =
     run === null
       ? scriptOfComparison(first as ComparisonCue, parts)

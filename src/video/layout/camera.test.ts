@@ -10,7 +10,8 @@ function shot(ms: number, more: Partial<Shot> = {}): Shot {
     frame: 1,
     moves: true,
     chapter: '',
-    words: { kind: 'text', text: '', at: 1, letter: null },
+    cue: 0,
+    words: { kind: 'text', text: '', lead: '', letter: null },
     ...more,
   };
 }

@@ -38,7 +38,7 @@ const isCountdown = ({ words }: Shot): boolean => words.kind === 'question' && w
 
 /** The lengths of the stretches, with that of the harm raised above those of all other captions. */
 function withHarmLongest(stretches: readonly Stretch[], lengths: readonly Ms[]): readonly Ms[] {
-  const others = stretches.map((each, at) => (isCaption(each) && !isHarm(each) ? lengths[at] : 0));
+  const others = stretches.map((each, at) => (isCaption(each) && !isHarm(each) ? (lengths[at] ?? 0) : 0));
   const leastMs = (max(others) ?? 0) + HARM_LEAD_MS;
   return stretches.map((each, at) => Math.max(lengths[at] ?? 0, isHarm(each) ? leastMs : 0));
 }

@@ -6,7 +6,7 @@
  *     video   |w| travel     | key        | travel              | still |
  *     words   | headline              | explanation                     |
  */
-import { max, sort, sum } from 'd3';
+import { sort, sum } from 'd3';
 import type { FrameIndex, Ms } from '#core/ids';
 import { IMPORTANCE, mostImportant } from '#engine/importance';
 import type { FrameSentence } from '#worker/protocol/index';
@@ -55,13 +55,6 @@ export function movesOf(frames: readonly Reached[]): readonly Move[] {
 export function keyEventOf(events: readonly FrameSentence[]): FrameSentence | undefined {
   const importances = events.map(({ importance }) => importance);
   return events[mostImportant(importances, { from: 0, to: events.length }) ?? -1];
-}
-
-/** How bad the worst event is. A truncation removes records, so it comes right after a loss. */
-export function harmOf(events: readonly FrameSentence[]): number {
-  const rankOf = ({ importance }: FrameSentence): number =>
-    importance === IMPORTANCE.truncation ? IMPORTANCE.loss - 0.5 : importance;
-  return max(events, rankOf) ?? 0;
 }
 
 /** The event by which a step is timed. A fault comes first anyway, so it gives way to what it leads to. */

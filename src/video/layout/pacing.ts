@@ -91,7 +91,7 @@ function shotsWith(
   const spokenMs = spokenMsOf(pace, options);
   const isWhole = options.isClip !== true;
   const { parts } = script;
-  const worst = isWhole ? greatest(parts, ({ harm = 0 }) => harm) : undefined;
+  const worst = isWhole ? greatest(parts.toReversed(), ({ harm = 0 }) => harm) : undefined;
   const shots: Shot[] = [];
   let [chapter, cue] = [parts[0]?.name ?? '', parts[0]?.cue ?? 0];
   const add = (cuts: readonly Cut[]): void => {

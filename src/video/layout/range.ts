@@ -74,7 +74,7 @@ function clipShots(script: VideoScript, clip: Clip, pace: number): readonly Shot
   );
   const [opening, end] = [shots[0], shots.at(-1)];
   if (opening === undefined || end === undefined) return [];
-  const before = { ...opening, ms: BEFORE_MS / pace, frame: opening.frame - 1, moves: false };
+  const before = { ...opening, ms: BEFORE_MS / pace, frame: opening.frame - 1, moves: false, line: undefined };
   const framed = [
     ...(opening.moves ? [before] : []),
     ...shots,

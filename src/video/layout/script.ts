@@ -48,7 +48,7 @@ export interface Part {
   /** The frame from which `words` are true, and what is shown until then. */
   readonly eventAt?: FrameIndex;
   readonly before?: string;
-  /** The part with the greatest is held longest. */
+  /** The last part with the greatest is held longest. */
   readonly harm?: number;
 }
 

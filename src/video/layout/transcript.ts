@@ -1,3 +1,4 @@
+import { group } from 'd3';
 import t from '#texts/video-captions';
 import type { Ms } from '#core/ids';
 import { isolate, oneLine } from '#i18n/user-text';
@@ -22,28 +23,28 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
     '',
     t().transcriptSummary(asMarkdown(modelTitle), asMarkdown(scenario.summary)),
   ];
-  const firstFrame = shots[0]?.words.kind === 'card' || shots[0]?.frame === 0 && shots[0].cue === 0 ? -1 : (shots[0]?.frame ?? 0);
+  // A clip opens on the frame before its first.
+  const [first] = shots;
+  const unseen = first?.line === undefined && first?.moves === false ? first : undefined;
   let nowMs = startMs ?? 0;
   let chapter: string | undefined;
   let asked: Caption | undefined;
-  for (const [cue, own] of Map.groupBy(shots, (shot) => (shot.line?.id === 'closing' ? -1 : shot.cue))) {
-    const part = parts[cue];
+  for (const [cue, own] of group(shots, (shot) => (shot.line?.id === 'closing' ? -1 : shot.cue))) {
     if (own[0]?.chapter !== chapter) {
       chapter = own[0]?.chapter;
       lines.push('', `${stepHeading} ${asMarkdown(isolate(chapter ?? ''))} (${clock(nowMs)})`);
     }
     nowMs += videoMs(own);
-    // A clip opens on the frame before its first.
-    const [from, to] = [cue === shots[0]?.cue ? firstFrame : -1, own.at(-1)?.frame ?? 0];
+    const [from, to] = [cue === unseen?.cue ? unseen.frame + 1 : 0, own.at(-1)?.frame ?? 0];
     lines.push('');
-    for (const { index, nowMs: atMs, sentence } of part?.events ?? []) {
+    for (const { index, nowMs: atMs, sentence } of parts[cue]?.events ?? []) {
       const row = asMarkdown(oneLine(sentence));
-      if (from < index && index <= Math.min(to, part?.frame ?? 0))
+      if (from <= index && index <= to)
         lines.push(`- ${script.isSweep ? row : t().frame(index, milliseconds(atMs), row)}`);
     }
     for (const words of new Set(own.map((shot) => shot.words))) {
-      if (subtitleOf(words) === null || (words.kind === 'question' && words.left !== null)) continue;
-      lines.push('', ...paragraphsOf(words, asked));
+      const isCountdown = words.kind === 'question' && words.left !== null;
+      if (subtitleOf(words) !== null && !isCountdown) lines.push('', ...paragraphsOf(words, asked));
       if (words.kind === 'question') asked = words;
     }
   }

@@ -46,7 +46,6 @@ async function cuesOf({ session, simulator }: RunContext, subject: ExportSubject
   const { hash, talkId = '' } = await addSubject(simulator, subject);
   const route = parseRoute(hash);
   if (route.kind === 'scenario') return { scenarioId: route.scenarioId };
-  await session.refreshCatalogue();
   const talk = await talkDocument(session, talkId);
   if (typeof talk === 'string') throw new Error(talk);
   return talk;

@@ -1,9 +1,13 @@
+import { readFileSync } from 'node:fs';
 import { Session } from '#app/run/session.svelte.ts';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { scenarios } from '#content/catalogue';
 import { CuedDocument, type CueSubject } from '#cues/document.svelte.ts';
 import type { VideoScript } from '../layout/script';
 import { videoOf } from '../script-of-document';
+
+/** A talk with slides, notes, a replay and included steps. */
+export const INCIDENT = { text: readFileSync('src/files/markdown/testing/talk.md', 'utf8') };
 
 /** Opens a built-in scenario by its id, a comparison, or the text of a lesson's file. */
 export async function opened(what: string | CueSubject | { readonly text: string }): Promise<CuedDocument> {

@@ -1,5 +1,9 @@
 <script lang="ts">
   import t from '#texts/export';
+  import slides from '#texts/slides';
+  import { isTalkId } from '#content/talks/ids';
+  import { isDrillLink } from '#content/talks/loaders';
+  import type { Cue } from '#cues/cue';
   import { chosen } from '#i18n/texts';
   import { isUserLessonId } from '#lessons/user-lesson';
   import { htmlFileOf } from '../single-file/html-file';
@@ -13,6 +17,16 @@
       document.run?.steps.some(({ notes }) => notes) === true,
   );
   let withNotes = $state(false);
+  const problems = $derived([
+    ...document.problems,
+    ...document.cues.filter(isDrill).map(({ name }) => slides().toolSlidesLeftOut(slides().quoted(name))),
+  ]);
+
+  /** The file has no drills, so a ready-made talk loses the slide that leads to one. */
+  function isDrill(cue: Cue): boolean {
+    const blocks = cue.kind === 'slide' && isTalkId(document.run?.scenarioId ?? '') ? cue.slide.blocks : [];
+    return blocks.some((block) => block.of === 'link' && isDrillLink(block.href));
+  }
 
   function start(): Promise<void> {
     return exporter.start(async ({ signal }) => {
@@ -22,7 +36,7 @@
   }
 </script>
 
-<Warnings {document} />
+<Warnings document={{ cues: document.cues.filter((cue) => !isDrill(cue)), problems }} />
 {#if hasOwnNotes}
   <label class="option"><input type="checkbox" bind:checked={withNotes} /> {t().withNotes}</label>
 {/if}

@@ -1,11 +1,11 @@
 <script lang="ts">
   import t from '#texts/slides';
-  import type { CuedDocument } from '#cues/document.svelte.ts';
+  import type { CueList } from '#cues/list';
   import { warningsOf } from '#video/exported-cues';
   import { publicLink } from '../../ui/page-link';
 
   /** What a file leaves out of a document. */
-  const { document }: { document: CuedDocument } = $props();
+  const { document }: { document: CueList } = $props();
 </script>
 
 {#each warningsOf(document, publicLink(), t().linksLeftOut) as warning (warning)}

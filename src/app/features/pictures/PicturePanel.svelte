@@ -42,11 +42,11 @@
   let preview = $state<HTMLElement>();
   let status = $state('');
 
-  function fileOf(format: Format): Promise<Blob> {
+  const fileOf = (format: Format): Promise<Blob> => {
     const drawing = preview?.querySelector('svg') ?? null;
     if (drawing === null) return Promise.reject(new Error(t().loading));
     return FORMATS[format](drawing, hasCaption ? caption : run.title);
-  }
+  };
 
   const download = async (format: Format): Promise<void> => {
     const position = run.kind !== 'tryIt' ? index : tryLabelAt(run.tryIt, index);
