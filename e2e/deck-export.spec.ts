@@ -114,7 +114,10 @@ test('a talk becomes slides with titles, notes, and a clip that starts by itself
   expect(Object.keys(parts)).toEqual(expect.arrayContaining(listed));
 });
 
-test('a document’s tables, lists and replay become text that can be edited @rest', async ({ simulator, page }) => {
+test('a document’s tables, lists and replay become text that can be edited @rest', async ({
+  simulator,
+  page,
+}) => {
   const more = '\n## Steps\n\n3. First *now*\n   - Nested\n';
   const text = readFileSync('src/files/markdown/testing/talk.md', 'utf8')
     .replace(/^title: .*/m, 'title: My talk')
@@ -125,11 +128,22 @@ test('a document’s tables, lists and replay become text that can be edited @re
   await expect(dialog.getByLabel('With my notes')).toBeVisible();
   await dialog.getByRole('radio', { name: 'PowerPoint' }).check();
   await dialog.getByLabel('Play each movement').uncheck();
-  const slides = Object.values(unzipSync(await powerPointFrom(page, dialog), { filter: ({ name }) => /slides\/slide\d+\.xml$/.test(name) })).map((part) => strFromU8(part));
+  const slides = Object.values(
+    unzipSync(await powerPointFrom(page, dialog), {
+      filter: ({ name }) => /slides\/slide\d+\.xml$/.test(name),
+    }),
+  ).map((part) => strFromU8(part));
   const slideWith = (words: string) => slides.find((xml) => xml.includes(words)) ?? '';
   expect(slideWith('Our set-up')).toMatch(/ b="1"[^>]*>(?:(?!<a:t>).)*<a:t>faster</);
   expect(slideWith('Nested')).toMatch(/buAutoNum[^>]*startAt="3".* i="1".*now<.*lvl="1".*Nested/);
-  expect(matches(slideWith('What we changed'), /<a:tc>.*?<a:t>([^<]*)/g).slice(0, 6)).toEqual(['Setting', 'Before', 'Now', 'acks', '1', 'all']);
+  expect(matches(slideWith('What we changed'), /<a:tc>.*?<a:t>([^<]*)/g).slice(0, 6)).toEqual([
+    'Setting',
+    'Before',
+    'Now',
+    'acks',
+    '1',
+    'all',
+  ]);
   expect(slideWith('The shop never hears')).toContain('<p:pic>');
   for (const xml of slides) expect(xml).not.toMatch(/<\/a:r><a:pPr/);
 });

@@ -87,7 +87,9 @@ for (const format of ['webm', 'mp4']) {
       'Remember.',
       'Use acks=all.',
     ]);
-    expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toMatch(/^0:00 Welcome · .* · Remember\n$/);
+    expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toMatch(
+      /^0:00 Welcome · .* · Remember\n$/,
+    );
   });
 }
 

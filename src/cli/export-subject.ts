@@ -38,7 +38,9 @@ export function talkIdOf(arg: string): string | null {
   const id = route?.page === 'playlists' || route?.kind === 'scenario' ? route.id : arg;
   if (isTalkId(id)) return id;
   if (!/^talk[\w-]*$/.test(arg)) return null;
-  throw new CliError(`There is no file and no talk “${arg}”. The ready-made talks are ${talkIds()}.`);
+  throw new CliError(
+    `There is no file and no talk “${arg}”. The ready-made talks are ${talkIds()}.`,
+  );
 }
 
 /** What an argument of `isrscope export` stands for. A user's lessons and runs are replayed, so that they are known to open. Throws CliError. */
@@ -97,7 +99,10 @@ async function subjectOf(playable: Playable, context: Context): Promise<ExportSu
   const unlinked = lessonStepsOf(given).filter(
     ({ step }, at) => step.blocks?.length !== kept[at]?.step.blocks?.length,
   );
-  warnOfLinks(unlinked.map(({ step }) => step.name ?? step.label), context);
+  warnOfLinks(
+    unlinked.map(({ step }) => step.name ?? step.label),
+    context,
+  );
   return {
     kind: 'lesson',
     title: lesson.title,

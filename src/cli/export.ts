@@ -31,7 +31,9 @@ interface Request {
 }
 
 /** Each returns the file's content, and throws CliError. */
-const MAKERS: Partial<Record<Maker, (request: Request, context: Context) => Promise<string | Uint8Array>>> = {
+const MAKERS: Partial<
+  Record<Maker, (request: Request, context: Context) => Promise<string | Uint8Array>>
+> = {
   async page({ name, lang, withNotes }, context) {
     const subject = await exportSubjectOf(name, context);
     if (!fitsSingleFile(subject))
@@ -143,7 +145,12 @@ cannot be read.`,
     if (isSameFile(name, out))
       throw new UsageError(`--out is the input “${name}”. Choose another name.`);
     const theme = values.dark ? 'dark' : 'light';
-    const choices = { theme, withNotes: values.notes === true, hasClips: !values['no-clips'], length } as const;
+    const choices = {
+      theme,
+      withNotes: values.notes === true,
+      hasClips: !values['no-clips'],
+      length,
+    } as const;
     await write(out, () => make({ name, extension, lang: language, ...choices }, context));
     await context.print(`Wrote ${out} (${(statSync(out).size / 1e6).toFixed(1)} MB)`);
     return EXIT.ok;

@@ -200,9 +200,9 @@ test('record takes a talk as one document', async () => {
   };
   expect(subjects).toMatchObject([{ id: 'monday.playlist', isLesson: true }, 'talk-15']);
   const { start, steps } = readAs('lesson', { text: subjects[0].text, name: null });
-  expect([start, ...steps.map(({ beat }) => beat)].map((each) => each?.include?.scenario ?? each?.name)).toEqual(
-    ['Welcome', 'log-truncation', 'Faults', 'log-truncation', 'slow-follower', 'Remember'],
-  );
+  expect(
+    [start, ...steps.map(({ beat }) => beat)].map((each) => each?.include?.scenario ?? each?.name),
+  ).toEqual(['Welcome', 'log-truncation', 'Faults', 'log-truncation', 'slow-follower', 'Remember']);
 });
 
 test('record takes a Try it by its link and by its position', async () => {

@@ -162,5 +162,8 @@ test('PowerPoint gets the notes, and a PDF cannot be asked for them', async () =
   await cli(['export', '-', '--out', `${out}.pptx`], plantedTalk(), recorder);
   expect(markersIn(readFileSync(`${out}.pptx`, 'utf8'))).toEqual(expect.arrayContaining(NOTES));
   const pdf = await cli(['export', '-', '--out', `${out}.pdf`, '--notes'], plantedTalk(), recorder);
-  expect([pdf.code, pdf.stderr]).toEqual([2, expect.stringContaining('--notes does not apply to .pdf')]);
+  expect([pdf.code, pdf.stderr]).toEqual([
+    2,
+    expect.stringContaining('--notes does not apply to .pdf'),
+  ]);
 });

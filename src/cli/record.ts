@@ -49,7 +49,10 @@ interface Whole {
 
 const idOf = (subject: Subject): string => (typeof subject === 'string' ? subject : subject.id);
 
-export async function resolveNames(names: readonly string[], context: Context): Promise<ResolvedNames> {
+export async function resolveNames(
+  names: readonly string[],
+  context: Context,
+): Promise<ResolvedNames> {
   const subjects: Subject[] = [];
   const taken = new Set<string>();
   for (const name of names) {

@@ -6,7 +6,13 @@
   import { linesOf } from '#lessons/slide';
   import ComparisonSlide from '#app/features/compare/ComparisonSlide.svelte';
   import TextSlide from '#present/TextSlide.svelte';
-  import { captionArea, freeSize, paddingOf, STAGE_ABOVE_QUESTION, stageArea } from './layout/stage-area';
+  import {
+    captionArea,
+    freeSize,
+    paddingOf,
+    STAGE_ABOVE_QUESTION,
+    stageArea,
+  } from './layout/stage-area';
   import { Stage } from '#app/drawing/index';
   import { captionText } from '#app/drawing/layout';
   import { beforeAnswers } from '#app/run/unanswered';
@@ -87,7 +93,13 @@
   >
     <div class="upper" data-stage>
       {#if compared !== undefined}
-        <ComparisonSlide {...compared} showsTitle={false} hasBand={false} width={room.width} height={room.height} />
+        <ComparisonSlide
+          {...compared}
+          showsTitle={false}
+          hasBand={false}
+          width={room.width}
+          height={room.height}
+        />
       {:else if moment !== null && charted !== undefined && !room.phone}
         <svg viewBox="0 0 {FIGURE.width} {FIGURE.height}" width={room.width} height={room.height}>
           <TryFigure {...charted} {moment} />

@@ -31,7 +31,14 @@ export function exportedCues({ cues, run }: CuedDocument, siteUrl: string | null
   const frame = run.frames - 1;
   if (last?.frame === frame) return linked;
   const end = cueOfStop(run, { frame, step: null, asks: null, answers: null }, last?.frame ?? 0);
-  const place = { key: '', label: '', step: (last?.step ?? -1) + 1, notes: '', choice: null };
+  const place = {
+    key: '',
+    label: '',
+    anchor: frame,
+    step: (last?.step ?? -1) + 1,
+    notes: '',
+    choice: null,
+  };
   return [...linked, { ...end, ...place, name: captions().end }];
 }
 

@@ -14,7 +14,11 @@ export function lossAt(before: FrameData, frame: FrameData): number {
 }
 
 /** `losses` are the results of {@link lossAt}. What a document's own run loses outranks what it includes to explain that. */
-export function harmOf(events: readonly FrameSentence[], losses: readonly number[], isOwnRun: boolean): number {
+export function harmOf(
+  events: readonly FrameSentence[],
+  losses: readonly number[],
+  isOwnRun: boolean,
+): number {
   const ranks = events.map(({ importance }) =>
     importance === IMPORTANCE.truncation ? RANK.removed : importance,
   );

@@ -18,7 +18,8 @@ import { shotsOfClip } from './layout/range';
 import type { Part, VideoScript } from './layout/script';
 import { opened, scriptOf as scriptOfDocument } from './testing/documents';
 
-const scriptOf = async (id: string, signal?: AbortSignal) => scriptOfDocument(await opened(id), signal);
+const scriptOf = async (id: string, signal?: AbortSignal) =>
+  scriptOfDocument(await opened(id), signal);
 
 const textOf = ({ words }: Pick<Part, 'words'>): string | null =>
   words.kind === 'text' && words.isName !== true ? words.text : null;
@@ -90,11 +91,9 @@ test.each([
     .map(({ shown }) => shown)
     .filter(({ words }) => words.kind !== 'card');
   const widths = frames.map(({ camera }) => camera?.width ?? 1);
-  expect(
-    frames.some(
-      ({ cue, camera }) => cue === step?.cue && (camera?.width ?? 1) < 0.85,
-    ),
-  ).toBe(true);
+  expect(frames.some(({ cue, camera }) => cue === step?.cue && (camera?.width ?? 1) < 0.85)).toBe(
+    true,
+  );
   expect(
     Math.max(...widths.map((width, at) => Math.abs(width - (widths[at - 1] ?? 1)))),
   ).toBeLessThan(0.03);
@@ -149,7 +148,7 @@ test.each(
   const shots = shotsOf(script, 1);
   const authored = [
     'Answer',
-...steps.flatMap(({ text, name }) => [text, name]),
+    ...steps.flatMap(({ text, name }) => [text, name]),
     ...questions.map(({ choices, right }) => choices[right]?.label),
   ].join('\n');
   for (const { words } of shots) if (words.kind === 'text') expect(authored).toContain(words.text);
@@ -158,7 +157,9 @@ test.each(
       ({ words }) => words.kind === 'question' && words.question.askedAt === askedAt,
     );
     expect(shots[counted]).toMatchObject({ frame: askedAt, words: { left: 1 } });
-    const stated = shots.findIndex(({ words, cue }) => words.kind === 'text' && (script.parts[cue]?.frame ?? 0) >= answeredAt);
+    const stated = shots.findIndex(
+      ({ words, cue }) => words.kind === 'text' && (script.parts[cue]?.frame ?? 0) >= answeredAt,
+    );
     expect(stated).toBe(counted + 1);
     expect(shots[stated]?.line?.text).toMatch(/^Answer [A-Z]\./);
   }
@@ -224,9 +225,7 @@ test('the video of a run tells each step from its event on, and hurries through 
   const steps = run.steps.filter(({ automatic }) => automatic !== undefined);
   expect(steps.map(({ name }) => name)).toContain('Broker 2 is elected');
   for (const { text, eventAt } of steps)
-    expect(shots.find((shot) => textOf(shot) === text)?.frame).toBe(
-      eventAt,
-    );
+    expect(shots.find((shot) => textOf(shot) === text)?.frame).toBe(eventAt);
   const rest = shots.filter(({ frame, moves }) => moves && frame > (steps.at(-1)?.frame ?? 0));
   expect(shots.at(-1)?.frame).toBe(run.frames - 1);
   expect(videoMs(rest)).toBeLessThan(20_000);

@@ -2,7 +2,7 @@
 import { movementsOn } from '#app/drawing/parts';
 import type { Session } from '#app/run/session.svelte.ts';
 import type { FrameIndex } from '#core/ids';
-import type { ComparisonCue, Cue, QuestionCue, StepCue, TryCue } from '#cues/cue';
+import { isOfRun, type ComparisonCue, type Cue } from '#cues/cue';
 import { movesOf as movesOfCue } from '#cues/scene';
 import { figureWording } from '#present/figure-wording';
 import t from '#texts/present';
@@ -21,7 +21,7 @@ const MEASURED_FRAMES_MAX = 2_000;
 /** The page can respond between two requests for frames. */
 const FRAMES_AT_ONCE = 10;
 
-type RunCue = Cue & (StepCue | QuestionCue | TryCue);
+type RunCue = Extract<Cue, { readonly run: unknown }>;
 
 /** `size` gives the shape of the video's frames. */
 export interface Survey {
@@ -31,7 +31,11 @@ export interface Survey {
 }
 
 /** One part for each cue. `own` is the document's own run. Throws if the worker rejects a request. */
-export async function partsOfCues(cues: readonly Cue[], own: RunInfo | null, survey: Survey): Promise<Part[]> {
+export async function partsOfCues(
+  cues: readonly Cue[],
+  own: RunInfo | null,
+  survey: Survey,
+): Promise<Part[]> {
   const parts: Part[] = [];
   for (const [at, cue] of cues.entries()) {
     survey.signal?.throwIfAborted();
@@ -53,7 +57,11 @@ async function compared(cue: Cue & ComparisonCue, { session }: Survey) {
   return { from, frame, preludes: [{ words, motion }], harm: isOutcome ? 1 : 0 };
 }
 
-async function played(cue: RunCue, { previous, own }: { previous: Cue | undefined; own: RunInfo | null }, survey: Survey) {
+async function played(
+  cue: RunCue,
+  { previous, own }: { previous: Cue | undefined; own: RunInfo | null },
+  survey: Survey,
+) {
   const { run, from, frame, legs } = cue;
   const { runId } = run;
   const sentences = await allPages(
@@ -68,31 +76,39 @@ async function played(cue: RunCue, { previous, own }: { previous: Cue | undefine
     const motion = movesOf(reached.slice((legs[at - 1]?.frame ?? from) - from, leg.frame - from));
     return videoMs(motion) > leg.mostMs ? scaled(motion, leg.mostMs) : motion;
   });
+  const heading = run === own ? '' : headingOf(cue, own);
   const preludes = legs.slice(0, -1).map(({ frame: end, leastMs }, at): Prelude => {
-    const name = run.steps.find((step) => step.frame === end)?.name ?? '';
+    const name = heading || (run.steps.find((step) => step.frame === end)?.name ?? '');
     return { words: textCaption(name, t().fastForwarding), motion: motions[at] ?? [], leastMs };
   });
+  const words = captionOf(cue, summaryAt(frame));
   const step = cue.kind === 'step' ? run.steps.find((each) => each.frame === frame) : undefined;
   const eventAt = step?.eventAt ?? (step === undefined && cue.kind === 'step' ? 0 : frame);
   const skipped = (legs.at(-2)?.frame ?? from) - from;
   const events = sentences.slice(frame === 0 ? 0 : skipped + 1);
   const losses = reached.slice(skipped).map(({ loss }) => loss);
-  const isOnStage = previous?.kind === 'step' || previous?.kind === 'question';
   // In a run without an author, the state is told until a step's event.
   const before = step?.automatic === undefined && isLesson(run) ? cue.name : summaryAt(from);
   return {
     from,
     frame,
-    words: captionOf(cue, summaryAt(frame)),
+    words: words.kind === 'text' ? { ...words, lead: words.lead || heading } : words,
     preludes,
     motion: motions.at(-1) ?? [],
     events,
     eventAt,
     before: cue.kind === 'result' ? cue.run.tryIt.question : before,
     harm: cue.kind === 'step' ? harmOf(events, losses, run === own) : 0,
-    follows: isOnStage && previous.run === run && previous.frame === from && legs.length === 1,
+    follows:
+      isOfRun(previous) && previous.run === run && previous.frame === from && legs.length === 1,
     ...(cue.kind === 'step' && step === undefined && { lineLabel: `frame ${frame}` }),
   };
+}
+
+/** What the author calls the steps that a cue is included with, so that viewers know why the run changes. It could give an answer away. */
+function headingOf(cue: RunCue, own: RunInfo | null): string {
+  const name = own?.steps.find(({ label }) => label === cue.label)?.name ?? cue.label;
+  return cue.kind !== 'step' || name === cue.label || name === cue.name ? '' : name;
 }
 
 export function headlineOf(frame: FrameSentence | undefined): string {

@@ -11,7 +11,11 @@ import { readingMs } from './layout/reading';
 import type { Shot, VideoScript } from './layout/script';
 import { INCIDENT, opened, scriptOf } from './testing/documents';
 
-const WHAT_IF = { kind: 'changes', run: 'deposed-leader-is-fenced', changes: { acks: '1' } } as const;
+const WHAT_IF = {
+  kind: 'changes',
+  run: 'deposed-leader-is-fenced',
+  changes: { acks: '1' },
+} as const;
 const DOCUMENTS = new Map<string, Parameters<typeof opened>[0]>([
   ['an incident', INCIDENT],
   ['a what-if', { comparison: WHAT_IF }],
@@ -36,35 +40,43 @@ function captionsOf(shots: readonly Shot[]) {
   });
 }
 
-test.each([...DOCUMENTS.keys()])('at any length, every text of %s stays until it is read', async (name) => {
-  const video = await script(name);
-  const usual = cuesOf(timed(video));
-  const usualMs = videoMs(timed(video));
-  const leastMs = videoMs(timed(video, 1));
-  expect(leastMs).toBeLessThan(usualMs);
-  for (const lengthMs of [1, leastMs + 1_000, (leastMs + usualMs) / 2, usualMs, 2 * usualMs]) {
-    const shots = timed(video, lengthMs);
-    expect(videoMs(shots)).toBeCloseTo(Math.max(leastMs, lengthMs));
-    expect(missedLength(shots, lengthMs)).toBe(lengthMs === 1 ? Math.ceil(leastMs / 1_000) : null);
-    expect(cuesOf(shots).map(({ text }) => text)).toEqual(usual.map(({ text }) => text));
-    for (const { text, fromMs, toMs } of cuesOf(shots))
-      expect(Math.ceil(toMs - fromMs), text).toBeGreaterThanOrEqual(readingMs(text));
-  }
-});
+test.each([...DOCUMENTS.keys()])(
+  'at any length, every text of %s stays until it is read',
+  async (name) => {
+    const video = await script(name);
+    const usual = cuesOf(timed(video));
+    const usualMs = videoMs(timed(video));
+    const leastMs = videoMs(timed(video, 1));
+    expect(leastMs).toBeLessThan(usualMs);
+    for (const lengthMs of [1, leastMs + 1_000, (leastMs + usualMs) / 2, usualMs, 2 * usualMs]) {
+      const shots = timed(video, lengthMs);
+      expect(videoMs(shots)).toBeCloseTo(Math.max(leastMs, lengthMs));
+      expect(missedLength(shots, lengthMs)).toBe(
+        lengthMs === 1 ? Math.ceil(leastMs / 1_000) : null,
+      );
+      expect(cuesOf(shots).map(({ text }) => text)).toEqual(usual.map(({ text }) => text));
+      for (const { text, fromMs, toMs } of cuesOf(shots))
+        expect(Math.ceil(toMs - fromMs), text).toBeGreaterThanOrEqual(readingMs(text));
+    }
+  },
+);
 
-test.each([...DOCUMENTS.keys()])('%s holds its harm longest, and grows only by its holds', async (name) => {
-  const video = await script(name);
-  const usual = timed(video);
-  const longer = timed(video, videoMs(usual) + 30_000);
-  for (const shots of [usual, longer, timed(video, videoMs(usual) - 1_000)]) {
-    const captions = captionsOf(shots);
-    const harms = captions.filter(({ isHarm }) => isHarm);
-    expect(harms).toHaveLength(1);
-    expect(harms[0]?.ms).toBe(max(captions, ({ ms }) => ms));
-  }
-  const motionOf = (shots: readonly Shot[]) => videoMs(shots.filter(({ moves }) => moves));
-  expect(motionOf(longer)).toBeCloseTo(motionOf(usual));
-});
+test.each([...DOCUMENTS.keys()])(
+  '%s holds its harm longest, and grows only by its holds',
+  async (name) => {
+    const video = await script(name);
+    const usual = timed(video);
+    const longer = timed(video, videoMs(usual) + 30_000);
+    for (const shots of [usual, longer, timed(video, videoMs(usual) - 1_000)]) {
+      const captions = captionsOf(shots);
+      const harms = captions.filter(({ isHarm }) => isHarm);
+      expect(harms).toHaveLength(1);
+      expect(harms[0]?.ms).toBe(max(captions, ({ ms }) => ms));
+    }
+    const motionOf = (shots: readonly Shot[]) => videoMs(shots.filter(({ moves }) => moves));
+    expect(motionOf(longer)).toBeCloseTo(motionOf(usual));
+  },
+);
 
 test.each([
   ['an incident', /takes over without them/],
@@ -82,19 +94,27 @@ test('a voice is never cut short for a length', async () => {
   const shots = shotsOfClip(video, {}, { pace: 1, speech, lengthMs: 1 });
   const starts = [...linesOf(shots).map(({ fromMs }) => fromMs), videoMs(shots)];
   expect(starts).toHaveLength(speech.size + 1);
-  for (const [at, ms] of starts.slice(1).entries()) expect(ms - (starts[at] ?? 0)).toBeGreaterThan(9_000);
+  for (const [at, ms] of starts.slice(1).entries())
+    expect(ms - (starts[at] ?? 0)).toBeGreaterThan(9_000);
 });
 
 test('an incident with its replay is one video of 90 s, which says what the fix costs', async () => {
   const shots = timed(await script('an incident'), 90_000);
   expect(videoMs(shots)).toBeCloseTo(90_000);
   expect(chaptersOf(shots).map(({ text }) => text)).toEqual(
-    expect.arrayContaining(['Our set-up', 'It dies', 'The same night with acks=all', 'What we changed']),
+    expect.arrayContaining([
+      'Our set-up',
+      'It dies',
+      'The same night with acks=all',
+      'What we changed',
+    ]),
   );
   const texts = cuesOf(shots).map(({ text }) => text);
   expect(texts).toContainEqual(expect.stringMatching(/^The shop never hears.*a write waits/));
   expect(texts.join()).not.toContain('Let it sink in');
-  expect(shots.some(({ words }) => words.kind === 'text' && /Fast-forward/.test(words.lead))).toBe(true);
+  expect(shots.some(({ words }) => words.kind === 'text' && /Fast-forward/.test(words.lead))).toBe(
+    true,
+  );
 });
 
 test('a clip takes all cues of a step', async () => {
@@ -120,5 +140,9 @@ test('the video of a what-if begins and ends with the harm', async () => {
   expect(titleCard(video)?.text).toContain(harm);
   expect(cuesOf(timed(video)).at(-2)?.text).toMatch(harmAndPrice);
   expect(closingCard(video)?.text).toMatch(harmAndPrice);
-  expect(cuesOf(timed(video)).map(({ text }) => text).join()).toContain('then lost with acks=1');
+  expect(
+    cuesOf(timed(video))
+      .map(({ text }) => text)
+      .join(),
+  ).toContain('then lost with acks=1');
 });

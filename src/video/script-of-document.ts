@@ -31,13 +31,20 @@ export async function videoOf(
   const cues = exportedCues(document, survey.siteUrl).filter(isShown);
   const [first, last] = [cues[0], cues.at(-1)];
   const closing = last?.kind === 'slide' && last.label === CLOSING_LABEL ? last.slide : undefined;
-  const parts = await partsOfCues(closing && cues.length > 1 ? cues.slice(0, -1) : cues, run, survey);
+  const parts = await partsOfCues(
+    closing && cues.length > 1 ? cues.slice(0, -1) : cues,
+    run,
+    survey,
+  );
   const script =
     run === null
       ? scriptOfComparison(first as ComparisonCue, parts)
       : await scriptOfRun(survey.session, run, parts);
   const modelTitle = subtitleOfDocument(document);
-  return { script: { ...script, modelTitle, closing }, sceneAt: sceneLoaderOf(survey.session, cues) };
+  return {
+    script: { ...script, modelTitle, closing },
+    sceneAt: sceneLoaderOf(survey.session, cues),
+  };
 }
 
 function scriptOfComparison({ source, info }: ComparisonCue, parts: readonly Part[]) {
@@ -54,7 +61,12 @@ function scriptOfComparison({ source, info }: ComparisonCue, parts: readonly Par
 async function scriptOfRun(session: Session, run: RunInfo, parts: readonly Part[]) {
   const { catalogue } = await session.request({ type: 'catalogue' });
   const known = run.scenarioId === null ? null : scenarioOf(catalogue, run.scenarioId);
-  const own = { id: known?.id ?? run.scenarioId ?? 'run', number: '', title: run.title, summary: '' };
+  const own = {
+    id: known?.id ?? run.scenarioId ?? 'run',
+    number: '',
+    title: run.title,
+    summary: '',
+  };
   const script = {
     ...closingLink(pathOfRun(run)),
     isLesson: isLesson(run),

@@ -35,7 +35,9 @@ export function contentLoader({ script: { scenario }, sceneAt }: Video, format: 
 
 /** Keeps only the frames of the cue that was shown last. The page's own playhead stays where it is. */
 export function sceneLoaderOf(session: Session, cues: readonly Cue[]): Video['sceneAt'] {
-  let current: { cue: Cue; load: ReturnType<typeof sceneLoader>; playing?: PlayingAxis } | undefined;
+  let current:
+    | { cue: Cue; load: ReturnType<typeof sceneLoader>; playing?: PlayingAxis }
+    | undefined;
   return async ({ cue: index, position }) => {
     const cue = cues[index];
     if (cue === undefined) return {};

@@ -41,7 +41,9 @@ test('a sweep shows every value, and its chapters and captions follow the region
 test('a sweep keeps the switch as it is, and can be cancelled', async () => {
   const { session, run } = await opened('try-4000-20000');
   const { script } = await sweepOf(session, run);
-  expect(script.parts.flatMap(({ events }) => events)[14]?.sentence).toContain('The producer waits 15 s');
+  expect(script.parts.flatMap(({ events }) => events)[14]?.sentence).toContain(
+    'The producer waits 15 s',
+  );
   const stop = new AbortController();
   const sweeping = sweepOf(session, run, stop.signal);
   stop.abort();

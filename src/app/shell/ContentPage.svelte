@@ -59,7 +59,11 @@
         {#snippet exportDialog(info: ComparisonInfo, onclose: () => void)}
           <ChunkOutlet chunk={exportChunk}>
             {#snippet children({ ExportDialog, comparisonToExport }: ExportChunk)}
-              <ExportDialog subject={comparisonToExport(session, { route, source }, info)} first="video" {onclose} />
+              <ExportDialog
+                subject={comparisonToExport(session, { route, source }, info)}
+                first="video"
+                {onclose}
+              />
             {/snippet}
           </ChunkOutlet>
         {/snippet}

@@ -34,7 +34,9 @@
   /** A step with several cues is offered once, under its first name. */
   const steps = $derived(
     uniqBy(
-      script.parts.filter(({ label, words, lineLabel }) => label && words.kind !== 'question' && !lineLabel),
+      script.parts.filter(
+        ({ label, words, lineLabel }) => label && words.kind !== 'question' && !lineLabel,
+      ),
       ({ label }) => label,
     ),
   );
@@ -178,16 +180,16 @@
       </select>
     </label>
   </div>
-    <label class="option">
-      <input
-        type="checkbox"
-        checked={clip.isStageAlone === true}
-        onchange={({ currentTarget }) => {
-          clip = { ...clip, isStageAlone: currentTarget.checked };
-        }}
-      />
-      {t().stageAlone}
-    </label>
+  <label class="option">
+    <input
+      type="checkbox"
+      checked={clip.isStageAlone === true}
+      onchange={({ currentTarget }) => {
+        clip = { ...clip, isStageAlone: currentTarget.checked };
+      }}
+    />
+    {t().stageAlone}
+  </label>
   <p class="fine">
     {#if script.isSweep}{t().sweepNote}{/if}
     {#if choices.format !== 'gif'}{t().captionFilesNote}{/if}

@@ -31,7 +31,10 @@ test('an export that would not fit in memory is rejected with advice', () => {
 });
 
 test('a target length replaces the speed, and one that cannot be met names the nearest', () => {
-  expect(planOf(SCRIPT, WHOLE, { ...USUAL, pace: 4 }, 50)).toMatchObject({ ms: expect.closeTo(50_000) as number, missed: '' });
+  expect(planOf(SCRIPT, WHOLE, { ...USUAL, pace: 4 }, 50)).toMatchObject({
+    ms: expect.closeTo(50_000) as number,
+    missed: '',
+  });
   const { ms, missed, problem } = planOf(SCRIPT, WHOLE, USUAL, 5);
   expect(missed).toMatch(new RegExp(`5 s cannot be met.* ${Math.ceil(ms / 1_000)} s`));
   expect(problem).toBeNull();

@@ -27,7 +27,12 @@ export interface ExportPlan {
 }
 
 /** With a target length in `seconds`, the chosen pace does not count. */
-export function planOf(script: VideoScript, clip: Clip, choices: ExportChoices, seconds: number | null = null): ExportPlan {
+export function planOf(
+  script: VideoScript,
+  clip: Clip,
+  choices: ExportChoices,
+  seconds: number | null = null,
+): ExportPlan {
   const lengthMs = seconds === null ? undefined : seconds * 1_000;
   const shots = shotsOfClip(script, clip, { pace: seconds === null ? choices.pace : 1, lengthMs });
   if (shots.length === 0) return { shots, ms: 0, bytes: 0, problem: t().stepsInWrongOrder };

@@ -79,7 +79,9 @@ test('the transcript of a shortened video covers only what it shows', () => {
       const shown = cut.some((shot) => shot.words === words);
       expect(text.includes(asMarkdown(narration)), `${count} shots: ${narration}`).toBe(shown);
     }
-    const answered = cut.some(({ words }) => words.kind === 'text' && words.letter && !words.isName);
+    const answered = cut.some(
+      ({ words }) => words.kind === 'text' && words.letter && !words.isName,
+    );
     expect(text.includes('**Answer B:**'), `${count} shots`).toBe(answered);
   }
 });

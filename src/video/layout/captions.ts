@@ -15,9 +15,7 @@ export interface Cue {
 }
 
 /** The subtitles of what the voice says. A silent video has one cue for each text, for as long as it is shown. */
-export function cuesOf(
-  shots: readonly Shot[],
-): readonly Cue[] {
+export function cuesOf(shots: readonly Shot[]): readonly Cue[] {
   const endMs = videoMs(shots);
   const spoken = linesOf(shots).flatMap(({ spokenMs, ...line }) =>
     spokenMs === undefined ? [] : subtitlesOf({ ...line, spokenMs }),

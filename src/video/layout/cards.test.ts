@@ -13,12 +13,17 @@ test('the closing card has the takeaway and a link, which is not read aloud', ()
 });
 
 test('without a link, the closing card names no path either', () => {
-  expect(closingCard({ ...SCRIPT, closing, path: 'learn/a/' })?.slide.blocks).toEqual(closing.blocks);
+  expect(closingCard({ ...SCRIPT, closing, path: 'learn/a/' })?.slide.blocks).toEqual(
+    closing.blocks,
+  );
 });
 
 test('a document that begins and ends with a slide gets no other card, unless it is for a link', () => {
   const parts = SCRIPT.parts.map((part) => ({ ...part, words: cardOf(closing) }));
   expect(linesOf(titleCard(SCRIPT)?.slide.blocks ?? [])).toEqual([SCRIPT.scenario.summary]);
-  expect([titleCard({ ...SCRIPT, parts }), closingCard({ ...SCRIPT, parts })]).toEqual([null, null]);
+  expect([titleCard({ ...SCRIPT, parts }), closingCard({ ...SCRIPT, parts })]).toEqual([
+    null,
+    null,
+  ]);
   expect(closingCard({ ...SCRIPT, parts, link })).not.toBeNull();
 });

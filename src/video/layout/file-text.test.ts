@@ -46,7 +46,14 @@ test('no text of a lesson brings markup or control characters into the transcrip
       events: part.events.map((frame) => ({ ...frame, sentence: text })),
       words:
         words.kind === 'question'
-          ? { ...words, question: { ...words.question, ask: text, choices: words.question.choices.map((choice) => ({ ...choice, label: text })) } }
+          ? {
+              ...words,
+              question: {
+                ...words.question,
+                ask: text,
+                choices: words.question.choices.map((choice) => ({ ...choice, label: text })),
+              },
+            }
           : { ...words, text },
     })),
   };

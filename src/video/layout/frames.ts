@@ -58,7 +58,9 @@ export function splitShots<One extends Motion>(shots: readonly One[], atMs: Ms):
 
 /** The poster of a video: its title over the first answer, or else over the step in its middle. */
 export function posterOf(shots: readonly Shot[]): VideoFrameState {
-  const rests = shots.filter(({ moves, words }) => !moves && words.kind === 'text' && !words.isName);
+  const rests = shots.filter(
+    ({ moves, words }) => !moves && words.kind === 'text' && !words.isName,
+  );
   const answer = rests.find(({ words }) => words.kind === 'text' && words.letter !== null);
   const { cue } = answer ?? rests[Math.floor(rests.length / 2)] ?? {};
   const shot = rests.findLast((each) => each.cue === cue);
@@ -70,7 +72,9 @@ export function posterOf(shots: readonly Shot[]): VideoFrameState {
 export function thumbnailOf(shots: readonly Shot[]): VideoFrameState {
   const poster = posterOf(shots);
   if (poster.words.kind === 'card') return poster;
-  const asked = shots.find(({ words, frame, moves }) => words.kind === 'question' && frame > 0 && !moves);
+  const asked = shots.find(
+    ({ words, frame, moves }) => words.kind === 'question' && frame > 0 && !moves,
+  );
   const shown = asked !== undefined && asked.cue < poster.cue ? shownIn(asked, 0) : poster;
   return { ...shown, words: { kind: 'thumbnail' } };
 }

@@ -38,7 +38,9 @@ const isCountdown = ({ words }: Shot): boolean => words.kind === 'question' && w
 
 /** The lengths of the stretches, with that of the harm raised above those of all other captions. */
 function withHarmLongest(stretches: readonly Stretch[], lengths: readonly Ms[]): readonly Ms[] {
-  const others = stretches.map((each, at) => (isCaption(each) && !isHarm(each) ? (lengths[at] ?? 0) : 0));
+  const others = stretches.map((each, at) =>
+    isCaption(each) && !isHarm(each) ? (lengths[at] ?? 0) : 0,
+  );
   const leastMs = (max(others) ?? 0) + HARM_LEAD_MS;
   return stretches.map((each, at) => Math.max(lengths[at] ?? 0, isHarm(each) ? leastMs : 0));
 }
@@ -54,7 +56,9 @@ function resized(stretches: readonly Stretch[], lengths: readonly Ms[]): readonl
     const moreMs = (lengths[at] ?? 0) - videoMs(stretch);
     const held = heldIn(stretch);
     const shots = stretch.map((shot, index) =>
-      index === held ? { ...shot, ms: Math.max(Math.min(shot.ms, REST_MS), shot.ms + moreMs) } : shot,
+      index === held
+        ? { ...shot, ms: Math.max(Math.min(shot.ms, REST_MS), shot.ms + moreMs) }
+        : shot,
     );
     return moreMs < 0 ? scaled(shots, lengths[at] ?? 0) : shots;
   });
@@ -90,7 +94,9 @@ export function withLength(shots: readonly Shot[], ms: Ms): readonly Shot[] {
   const least = stretches.map(leastMsOf);
   const tight = withHarmLongest(stretches, least).map((each, at) => Math.min(each, usual[at] ?? 0));
   const shares = stretches.map((each) =>
-    heldIn(each) === -1 || isCountdown(each[0]) || each.every(({ words }) => subtitleOf(words) === null)
+    heldIn(each) === -1 ||
+    isCountdown(each[0]) ||
+    each.every(({ words }) => subtitleOf(words) === null)
       ? 0
       : Number(isHarm(each)) + 1,
   );

@@ -52,7 +52,9 @@ test('without spans, a frame is reached in the time that the page plays it in', 
 
 test('within a step, playback pauses only after a fault', () => {
   const stills = (faults: readonly number[]) =>
-    movesOf(REACHED.slice(1, 3).map((each) => ({ ...each, isFault: faults.includes(each.frame) }))).filter(({ moves }) => !moves);
+    movesOf(
+      REACHED.slice(1, 3).map((each) => ({ ...each, isFault: faults.includes(each.frame) })),
+    ).filter(({ moves }) => !moves);
   expect(stills([])).toEqual([]);
   expect(stills([1])).toMatchObject([{ ms: 500 }]);
   expect(stills([1, 2])).toEqual([]);

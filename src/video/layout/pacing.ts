@@ -173,7 +173,11 @@ function cardCut(words: Card, named: LineName, spokenMs: SpokenMs): Cut {
 
 function preludeShots({ words, motion, leastMs = 0 }: Prelude): readonly Cut[] {
   const frame = motion.at(-1)?.frame ?? 0;
-  return withStill(motion, { ms: leastMs - videoMs(motion), frame, words: { ...words, isName: true } });
+  return withStill(motion, {
+    ms: leastMs - videoMs(motion),
+    frame,
+    words: { ...words, isName: true },
+  });
 }
 
 interface Step extends Part, PacingOptions {

@@ -70,11 +70,18 @@ function clipShots(script: VideoScript, clip: Clip, pace: number): readonly Shot
   const whole = shotsOf({ ...script, parts }, pace, { isClip: true, waitsForReader });
   const [from, to] = [parts[0]?.cue, parts.at(-1)?.cue];
   const shots = whole.filter(
-    ({ cue, frame }) => (cue !== from || frame >= first.frame) && (cue !== to || frame <= last.frame),
+    ({ cue, frame }) =>
+      (cue !== from || frame >= first.frame) && (cue !== to || frame <= last.frame),
   );
   const [opening, end] = [shots[0], shots.at(-1)];
   if (opening === undefined || end === undefined) return [];
-  const before = { ...opening, ms: BEFORE_MS / pace, frame: opening.frame - 1, moves: false, line: undefined };
+  const before = {
+    ...opening,
+    ms: BEFORE_MS / pace,
+    frame: opening.frame - 1,
+    moves: false,
+    line: undefined,
+  };
   const framed = [
     ...(opening.moves ? [before] : []),
     ...shots,

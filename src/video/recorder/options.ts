@@ -156,7 +156,8 @@ export function optionsOf(args: string[]) {
     model: values.model === undefined ? null : oneOf('model', values.model, ['minikafka', 'kafka']),
     fps: number('fps', values.fps, 1, 60),
     pace: number('pace', values.pace ?? '1', 0.1, 20),
-    lengthMs: values.length === undefined ? undefined : 1_000 * number('length', values.length, 1, 36_000),
+    lengthMs:
+      values.length === undefined ? undefined : 1_000 * number('length', values.length, 1, 36_000),
     seconds:
       values.seconds === undefined ? Infinity : number('seconds', values.seconds, 0.1, 36_000),
   };

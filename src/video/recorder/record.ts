@@ -97,7 +97,11 @@ export async function recordScenarios(
 const NO_LINK = 'For a link with a QR code on the closing card, add --link URL or set SITE_URL.';
 
 /** The catalogue's scenarios come first, in its order. */
-function subjectsOf(all: readonly Listed[], options: RecordOptions, { subjects }: ResolvedNames): readonly Subject[] {
+function subjectsOf(
+  all: readonly Listed[],
+  options: RecordOptions,
+  { subjects }: ResolvedNames,
+): readonly Subject[] {
   const scenarios = all.map(({ id }) => id).filter((id) => subjects.includes(id));
   const others = subjects.filter((one) => typeof one !== 'string' || !scenarios.includes(one));
   if (others.length > 0 && scenarios.length === 0) return others;
@@ -170,8 +174,8 @@ async function recordOne(job: Job, subject: Subject, speech: Speech | undefined,
     throw new Error(`${where}: ${(cause as Error).message}`, { cause });
   });
   progress.done(`${written.summary}, ${drawn} frames drawn`);
-    const about = { ...script.scenario, id, modelTitle: script.modelTitle };
-    publish(options, about, await companionsOf(script, shots, stage.picture), job.order);
+  const about = { ...script.scenario, id, modelTitle: script.modelTitle };
+  publish(options, about, await companionsOf(script, shots, stage.picture), job.order);
   return { ...written, id, file, script, shots };
 }
 

@@ -20,8 +20,16 @@ const textOf = ({ shown: { words } }: Press): string => ('text' in words ? words
 /** A lesson's file with these steps, none of which has commands. */
 function documentOf([start, ...later]: readonly object[]) {
   const command = { type: 'advanceClock', ms: 0 };
-  const steps = later.map((step, at) => ({ command, beat: { label: `s${at}`, text: '', ...step } }));
-  const lesson = { title: 'A talk', modelId: 'kafka', start: { label: 'start', text: '', ...start }, steps };
+  const steps = later.map((step, at) => ({
+    command,
+    beat: { label: `s${at}`, text: '', ...step },
+  }));
+  const lesson = {
+    title: 'A talk',
+    modelId: 'kafka',
+    start: { label: 'start', text: '', ...start },
+    steps,
+  };
   return opened({ text: JSON.stringify(lesson) });
 }
 
@@ -38,7 +46,8 @@ test('a deck has a title slide only if its document does not begin with a slide'
 
 test('an incident’s deck has its notes, and each movement ends at its slide’s picture', async () => {
   const deck = await deckOf(await opened(INCIDENT), null);
-  const pressOf = (text: string) => defined(deck.presses.find((each) => textOf(each).includes(text)));
+  const pressOf = (text: string) =>
+    defined(deck.presses.find((each) => textOf(each).includes(text)));
   expect(pressOf('nobody else has').notes).toBe('This is the moment that matters. Let it sink in.');
   expect((await deck.contentOf(pressOf('The shop never').shown, SLIDE)).compared).toBeDefined();
   for (const text of ['takes over', 'The shop never', 'truncates']) {
@@ -69,14 +78,20 @@ test('no slide gives away a result that a later one asks for', async () => {
 test('a user’s run has a caption on every slide, and the page keeps its run', async () => {
   const { simulator } = realSimulator();
   const session = new Session(simulator);
-  const commands = [{ type: 'crash', node: 1 }, { type: 'advanceClock', ms: 12_000 }];
+  const commands = [
+    { type: 'crash', node: 1 },
+    { type: 'advanceClock', ms: 12_000 },
+  ];
   const text = JSON.stringify({ config: newSandbox().config, commands });
   await session.start({ type: 'importRun', text });
   const { runId, frames } = defined(session.run);
   const document = await CuedDocument.open(simulator, { runId });
   const deck = await deckOf(document, null);
   const last = await deck.contentOf(defined(deck.presses.at(-1)).shown, SLIDE);
-  expect(last.moment?.frame).toMatchObject({ index: frames - 1, view: { partition: { leader: 2 } } });
+  expect(last.moment?.frame).toMatchObject({
+    index: frames - 1,
+    view: { partition: { leader: 2 } },
+  });
   expect(deck.presses.map(textOf).join()).toMatch(/Broker 1 crashes.*broker 2/i);
   expect(deck.presses.map(textOf)).not.toContain('');
   await document.close();
@@ -115,12 +130,18 @@ test('a link is kept only if others can open it, and a warning names whatever is
 });
 
 test('a deck with too many slides is rejected with advice', async () => {
-  const steps = Array.from({ length: DECK_SLIDES_MAX / 4 }, () => ({ include: { scenario: LESSON } }));
+  const steps = Array.from({ length: DECK_SLIDES_MAX / 4 }, () => ({
+    include: { scenario: LESSON },
+  }));
   await expect(deckOf(await documentOf(steps), null)).rejects.toThrow('split the talk');
 });
 
-test.each([...new Set(['talk-invent', ...sampled(TALK_IDS, 6, 1)])])('the notes of %s name no key in a deck', async (id) => {
-  const { presses } = await deckOf(await opened(id), null);
-  expect(presses.filter(({ notes }) => notes !== '').length).toBeGreaterThan(5);
-  for (const { notes } of presses) expect(notes).not.toMatch(/▸|[Pp]ress ([0-9A-Z]\b|the winner)|\bW plays/);
-});
+test.each([...new Set(['talk-invent', ...sampled(TALK_IDS, 6, 1)])])(
+  'the notes of %s name no key in a deck',
+  async (id) => {
+    const { presses } = await deckOf(await opened(id), null);
+    expect(presses.filter(({ notes }) => notes !== '').length).toBeGreaterThan(5);
+    for (const { notes } of presses)
+      expect(notes).not.toMatch(/▸|[Pp]ress ([0-9A-Z]\b|the winner)|\bW plays/);
+  },
+);

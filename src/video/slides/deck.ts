@@ -65,7 +65,12 @@ export async function deckOf(document: CuedDocument, siteUrl: string | null): Pr
         { frame: shown.position, ms: REST_MS, moves: false },
       ].map((shot) => ({ ...shot, cue: shown.cue, words: shown.words, chapter: '' }));
     },
-    contentOf: async (shown, format) => ({ ...(await sceneAt(shown)), ...format, scenario: null, shown }),
+    contentOf: async (shown, format) => ({
+      ...(await sceneAt(shown)),
+      ...format,
+      scenario: null,
+      shown,
+    }),
   };
 }
 

@@ -41,7 +41,10 @@ export async function exportDeck(
   ];
 }
 
-async function cuesOf({ session, simulator }: RunContext, subject: ExportSubject): Promise<CueSubject> {
+async function cuesOf(
+  { session, simulator }: RunContext,
+  subject: ExportSubject,
+): Promise<CueSubject> {
   if (subject.kind === 'comparison') return { comparison: comparisonOf(subject.hash) };
   const { hash, talkId = '' } = await addSubject(simulator, subject);
   const route = parseRoute(hash);

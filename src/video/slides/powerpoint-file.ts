@@ -58,7 +58,10 @@ export async function powerPointFileOf(
         shapes: await shapesOf(await text.layOut(await deck.contentOf(press.shown, SLIDE))),
         notes: press.notes,
         clip: await clipOf(movements[at] ?? []),
-        poster: press.shown.words.kind === 'card' ? undefined : await (await paint(press.shown)).convertToBlob(),
+        poster:
+          press.shown.words.kind === 'card'
+            ? undefined
+            : await (await paint(press.shown)).convertToBlob(),
       });
       advance({ frames: 1 });
     }

@@ -102,7 +102,8 @@ function runsOf({ paragraphs, list, link }: Text): PptxGenJS.TextProps[] {
         ...STYLES[tag],
         breakLine: at === runs.length - 1,
         ...(link !== undefined && { hyperlink: { url: link } }),
-        ...(item && at === 0 && {
+        ...(item &&
+          at === 0 && {
             indentLevel: item.depth,
             bullet: item.number ? { indent, type: 'number', startAt: item.number } : { indent },
           }),
@@ -111,7 +112,11 @@ function runsOf({ paragraphs, list, link }: Text): PptxGenJS.TextProps[] {
   );
 }
 
-function addTable(slide: PptxGenJS.Slide, { box, rows }: Shape & { kind: 'table' }, lang: string): void {
+function addTable(
+  slide: PptxGenJS.Slide,
+  { box, rows }: Shape & { kind: 'table' },
+  lang: string,
+): void {
   const none = { type: 'none' } as const;
   const cells = rows.map((row) =>
     row.map(({ text, rule }): PptxGenJS.TableCell => ({

@@ -10,7 +10,9 @@ import { videoOf } from '../script-of-document';
 export const INCIDENT = { text: readFileSync('src/files/markdown/testing/talk.md', 'utf8') };
 
 /** Opens a built-in scenario by its id, a comparison, or the text of a lesson's file. */
-export async function opened(what: string | CueSubject | { readonly text: string }): Promise<CuedDocument> {
+export async function opened(
+  what: string | CueSubject | { readonly text: string },
+): Promise<CuedDocument> {
   const { simulator } = realSimulator(undefined, { scenarios });
   if (typeof what === 'string') return await CuedDocument.open(simulator, { scenarioId: what });
   if (!('text' in what)) return await CuedDocument.open(simulator, what);

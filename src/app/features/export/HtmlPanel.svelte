@@ -19,18 +19,23 @@
   let withNotes = $state(false);
   const problems = $derived([
     ...document.problems,
-    ...document.cues.filter(isDrill).map(({ name }) => slides().toolSlidesLeftOut(slides().quoted(name))),
+    ...document.cues
+      .filter(isDrill)
+      .map(({ name }) => slides().toolSlidesLeftOut(slides().quoted(name))),
   ]);
 
   /** The file has no drills, so a ready-made talk loses the slide that leads to one. */
   function isDrill(cue: Cue): boolean {
-    const blocks = cue.kind === 'slide' && isTalkId(document.run?.scenarioId ?? '') ? cue.slide.blocks : [];
+    const blocks =
+      cue.kind === 'slide' && isTalkId(document.run?.scenarioId ?? '') ? cue.slide.blocks : [];
     return blocks.some((block) => block.of === 'link' && isDrillLink(block.href));
   }
 
   function start(): Promise<void> {
     return exporter.start(async ({ signal }) => {
-      const file = await htmlFileOf(await subject.saved(), chosen().language, signal, { withNotes });
+      const file = await htmlFileOf(await subject.saved(), chosen().language, signal, {
+        withNotes,
+      });
       return { files: [{ kind: 'html', name: `${subject.fileName}.html`, file }] };
     });
   }

@@ -52,7 +52,13 @@
 {#await loading}
   <p role="status">{t().checkingSupport}</p>
 {:then [video, support]}
-  <VideoForm {video} step={step?.label} frame={isOwn(run) ? page.index : undefined} {support} {onexport} />
+  <VideoForm
+    {video}
+    step={step?.label}
+    frame={isOwn(run) ? page.index : undefined}
+    {support}
+    {onexport}
+  />
 {:catch error}
   <p class="callout error" role="alert">
     {t().runUnreadable(reasonOf(error))}

@@ -69,7 +69,9 @@
   {#each [...(document?.problems ?? []), ...failure] as problem (problem)}
     <p class="card callout" role="alert">{problem}</p>
   {/each}
-  {#each parts.filter(({ cue }) => showsAnswers || !isAnswer(cue)) as { cue, scene, number } (cue.key)}
+  {#each
+    parts.filter(({ cue }) => showsAnswers || !isAnswer(cue)) as { cue, scene, number } (cue.key)
+  }
     {#if cue.kind === 'slide'}
       <HandoutSlide slide={cue.slide} title={document?.title ?? ''} />
     {:else}

@@ -27,7 +27,9 @@
 {#snippet picture()}
   {#if moment === undefined || run === undefined}
     <svg viewBox="0 0 {width} {height}" role="img" aria-label={cue.name} data-theme="light">
-      <foreignObject {width} {height}><div inert><CuePicture {cue} {scene} {width} {height} /></div></foreignObject>
+      <foreignObject {width} {height}>
+        <div inert><CuePicture {cue} {scene} {width} {height} /></div>
+      </foreignObject>
     </svg>
   {:else}
     <Slide
@@ -55,7 +57,9 @@
     {@render picture()}
     <figcaption {lang}>
       <h3>{number}. {cue.name === words.text ? '' : cue.name}</h3>
-      {#if words.lead !== '' && words.lead !== cue.name}<p class="muted"><b>{words.lead}</b></p>{/if}
+      {#if words.lead !== '' && words.lead !== cue.name}
+        <p class="muted"><b>{words.lead}</b></p>
+      {/if}
       <p>{words.text}</p>
       {#if cue.kind === 'step' && cue.blocks.length > 0}<Blocks blocks={cue.blocks} />{/if}
     </figcaption>

@@ -50,14 +50,31 @@ const SPANS: readonly (readonly Span[])[] = [
   [{ ms: 20, kind: 'pause', slowdownMax: 0 }],
 ];
 
-export const REACHED = SPANS.map((spans, frame) => ({ frame, spans, ms: videoMs(spans), isFault: frame === 2 }));
+export const REACHED = SPANS.map((spans, frame) => ({
+  frame,
+  spans,
+  ms: videoMs(spans),
+  isFault: frame === 2,
+}));
 
 export const CRASH = 'Broker 2 crashes. '.repeat(12).trim();
 
 function part(cue: number, label: string, from: number, frame: number, words: Caption): Part {
   const motion = movesOf(REACHED.slice(from + 1, frame + 1));
   const events = FRAMES.slice(frame === 0 ? 0 : from + 1, frame + 1);
-  return { cue, label, name: label, before: label, from, frame, eventAt: frame, follows: cue > 0, words, motion, events };
+  return {
+    cue,
+    label,
+    name: label,
+    before: label,
+    from,
+    frame,
+    eventAt: frame,
+    follows: cue > 0,
+    words,
+    motion,
+    events,
+  };
 }
 
 /**
