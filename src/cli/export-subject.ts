@@ -1,4 +1,5 @@
 import { comparisons } from '#content/comparisons/index';
+import { differenceId } from '#content/comparisons/model-differences';
 import { modelPairs } from '#content/comparisons/model-pairs';
 import { isTalkId, TALK_IDS } from '#content/talks/ids';
 import { talkLoaders } from '#content/talks/loaders';
@@ -67,11 +68,14 @@ export async function exportSubjectOf(arg: string, context: Context): Promise<Ex
 
 /** Only the page can tell whether it can compare the runs that a `compare` route names. */
 function comparisonSubject(hash: string): ExportSubject {
-  const [, page, id] = hash.split('/');
-  const known = (page === 'kips' ? comparisons : modelPairs).find((each) => each.id === id);
-  if (known === undefined && page !== 'compare')
+  const [, page, id = ''] = hash.split('/');
+  const ids =
+    page === 'kips'
+      ? comparisons.map((each) => each.id)
+      : modelPairs.map(({ difference }) => differenceId(difference));
+  if (page !== 'compare' && !ids.includes(id))
     throw new CliError(`There is no comparison “${hash.slice(2)}”.`);
-  return { kind: 'comparison', title: known?.title ?? '', hash };
+  return { kind: 'comparison', title: id, hash };
 }
 
 function warnOfLinks(headings: readonly string[], context: Context): void {

@@ -21,6 +21,7 @@ const POINTS_PER_PX = 72 / PX_PER_INCH;
 const FONTS = { text: 'Arial', code: 'Courier New' };
 /** A single line's height in PowerPoint, in ems. */
 const LINE_HEIGHT = 1.2;
+const INLINE_CODE_EMS = 0.92;
 const LAYOUT = 'isrscope';
 const HEADLINE = 'headline';
 const HEADLINE_BOX = { x: 32, y: 540, width: 1_216, height: 64 };
@@ -86,20 +87,19 @@ function fontOf({ size, isBold, colour }: Text, lang: string) {
   return { lang, fontSize: Math.floor(size * POINTS_PER_PX * 2) / 2, bold: isBold, color: colour };
 }
 
-const STYLES: Readonly<Record<string, PptxGenJS.TextPropsOptions>> = {
-  STRONG: { bold: true },
-  EM: { italic: true },
-  CODE: { fontFace: FONTS.code },
-};
-
 /** The library takes a paragraph's properties from its first run, and its end from its last. */
-function runsOf({ paragraphs, list, link }: Text): PptxGenJS.TextProps[] {
+function runsOf({ paragraphs, list, link, size }: Text): PptxGenJS.TextProps[] {
+  const styles: Record<string, PptxGenJS.TextPropsOptions> = {
+    STRONG: { bold: true },
+    EM: { italic: true },
+    CODE: { fontFace: FONTS.code, fontSize: Math.floor(size * INLINE_CODE_EMS * POINTS_PER_PX) },
+  };
   const indent = (list?.indent ?? 0) * POINTS_PER_PX;
   return paragraphs.flatMap(({ runs, item }) =>
     runs.map(({ text, tag }, at) => ({
       text,
       options: {
-        ...STYLES[tag],
+        ...styles[tag],
         breakLine: at === runs.length - 1,
         ...(link !== undefined && { hyperlink: { url: link } }),
         ...(item &&
