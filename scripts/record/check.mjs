@@ -60,10 +60,11 @@ export async function checkScreenshots(site, options, signal) {
   }
 }
 
-/** A scenario's first reference shows the answer to its first question, or else its last frame. */
+/** A scenario's first reference shows the answer to its first question, or else its last step. */
 async function newReference(stage, id) {
-  await stage.open(id);
-  return { name: id, scenario: id, position: await stage.answerFrame() };
+  const { parts } = await stage.open(id);
+  const { frame } = parts.find(({ words }) => words.letter) ?? parts.at(-1);
+  return { name: id, scenario: id, position: frame };
 }
 
 async function screenshotOf(stage, { name, scenario, position, theme = 'light' }) {

@@ -29,7 +29,6 @@ function newPage(): object {
   const recording = {
     catalogue: () => ({ chapters: [{ scenarios: [{ id: 'session-timeout-versus-lag-time' }] }] }),
     open: (id: string) => ({ ...SCRIPT, scenario: { ...SCRIPT.scenario, id }, warnings: [] }),
-    answerFrame: () => 5,
     showStage: (view: { position: number }) => ({ position } = view),
     show,
   };

@@ -81,13 +81,14 @@ const FLAGS = {
   length: 'length',
 } as const satisfies Record<ExportOption, string>;
 
-function extensionsOf(formats: typeof FORMATS, separator = ' or '): string {
-  return formats.flatMap(({ extensions }) => extensions.map((each) => `.${each}`)).join(separator);
+/** The extensions of the formats that pass a test, as in “.pptx or .pdf”. */
+function extensionsOf(test: (format: (typeof FORMATS)[number]) => boolean, separator = ' or ') {
+  const extensions = FORMATS.filter(test).flatMap((format) => format.extensions);
+  return extensions.map((each) => `.${each}`).join(separator);
 }
 
-function extensionsWith(option: ExportOption): string {
-  return extensionsOf(FORMATS.filter(({ options }) => options.includes(option)));
-}
+const extensionsWith = (option: string) =>
+  extensionsOf(({ options }) => options.some((each) => each === option));
 
 export const subcommand: Subcommand = {
   help: () => `Saves a talk, a lesson, a run or a comparison as one file.
@@ -97,7 +98,7 @@ export const subcommand: Subcommand = {
   COMPARISON   The end of its URL, such as kips/lost-record
   FILE, LINK   A playlist, lesson or run file, a link that carries one, or - for the standard input
   --out NAME   The file to write. Its extension chooses the format:
-${FORMATS.map((format) => `               ${extensionsOf([format], ' ').padEnd(17)}${format.help ?? ''}`).join('\n')}
+${FORMATS.map((format) => `               ${extensionsOf((each) => each === format, ' ').padEnd(17)}${format.help ?? ''}`).join('\n')}
   --lang CODE  ${LANGUAGE_CODES.join(' or ')} (en)
   --notes      Put your speaker notes into an HTML file. A .pptx always has them, and a .pdf never
   --dark       The dark theme, for ${extensionsWith('dark')}
@@ -128,7 +129,7 @@ cannot be read.`,
     const format = FORMATS.find(({ extensions }) => extensions.includes(extension));
     const make = format && MAKERS[format.madeAs];
     if (format === undefined || make === undefined)
-      throw new UsageError(`--out is “${out}”, but must end with ${extensionsOf(FORMATS)}.`);
+      throw new UsageError(`--out is “${out}”, but must end with ${extensionsOf(() => true)}.`);
     const language = languageOfTag(lang);
     if (language === null)
       throw new UsageError(`--lang is “${lang}”, but must be ${LANGUAGE_CODES.join(' or ')}.`);
@@ -137,7 +138,7 @@ cannot be read.`,
     for (const [option, flag] of Object.entries(FLAGS))
       if (values[flag] !== undefined && !allowed.includes(option))
         throw new UsageError(
-          `--${flag} does not apply to .${extension}, only to ${extensionsWith(option as ExportOption)}.`,
+          `--${flag} does not apply to .${extension}, only to ${extensionsWith(option)}.`,
         );
     const { length } = values;
     if (length !== undefined && !(Number(length) >= 1))

@@ -13,7 +13,7 @@ interface Format {
   readonly help?: string;
 }
 
-export const EXPORT_FORMATS = {
+const EXPORT_FORMATS = {
   html: {
     extensions: ['html'],
     options: ['notes'],

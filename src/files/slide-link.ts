@@ -3,6 +3,7 @@ import { opensElsewhere } from '#input/link-reach';
 import { isSlide, type PlaylistItem } from '#lessons/playlist';
 import { withEachStep } from '#lessons/document';
 import type { Block, Scenario } from '#lessons/scenario';
+import type { ShownBlock } from '#lessons/slide';
 
 /** Whether a link is a route of this page, such as `#/drills`. */
 function isRoute(link: string): boolean {
@@ -50,15 +51,22 @@ export function slidesLosingLinks(items: readonly PlaylistItem[], siteUrl: strin
     .map(({ heading }) => heading);
 }
 
+/** Leaves out the links that others cannot open. */
+export function blocksWithPublicLinks<One extends Block | ShownBlock>(
+  blocks: readonly One[],
+  siteUrl: string | null,
+): One[] {
+  return blocks.flatMap((block): One[] => {
+    if (block.of !== 'link') return [block];
+    const { link } = withPublicLink({ link: block.href }, siteUrl);
+    return link === undefined ? [] : [{ ...block, href: link }];
+  });
+}
+
 /** A lesson as an export has it, with only the links that others can open. */
 export function lessonWithPublicLinks(lesson: Scenario, siteUrl: string | null): Scenario {
-  const withPublic = (block: Block): Block | [] => {
-    if (block.of !== 'link') return block;
-    const { link } = withPublicLink({ link: block.href }, siteUrl);
-    return link === undefined ? [] : { ...block, href: link };
-  };
   const own = withEachStep(lesson, (step) =>
-    step.blocks === undefined ? step : { ...step, blocks: step.blocks.flatMap(withPublic) },
+    step.blocks ? { ...step, blocks: blocksWithPublicLinks(step.blocks, siteUrl) } : step,
   );
   const lessons = lesson.lessons?.map((carried) => lessonWithPublicLinks(carried, siteUrl));
   return { ...own, ...(lessons && { lessons }) };

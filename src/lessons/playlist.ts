@@ -125,9 +125,3 @@ export function decisionOf(items: readonly PlaylistItem[], item: number): Decisi
   const choices = slideLines(slide).slice(0, (next < 0 ? items.length : next) - at - 1);
   return item <= at + choices.length ? { at, choices } : null;
 }
-
-/** The choice whose consequence an item is; null for any other item. */
-export function choiceOf(items: readonly PlaylistItem[], item: number): string | null {
-  const decision = decisionOf(items, item);
-  return decision?.choices[item - decision.at - 1] ?? null;
-}

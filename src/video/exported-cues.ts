@@ -5,9 +5,8 @@ import type { CuedDocument } from '#cues/document.svelte.ts';
 import type { CueList } from '#cues/list';
 import { cueOfStop } from '#cues/run-cues';
 import { answerLine, letterOf } from '#cues/stops';
-import { withPublicLink } from '#files/slide-link';
+import { blocksWithPublicLinks } from '#files/slide-link';
 import { paragraph, series } from '#i18n/words';
-import type { ShownBlock, Slide } from '#lessons/slide';
 import present from '#texts/present';
 import t from '#texts/slides';
 import captions from '#texts/video-captions';
@@ -23,9 +22,11 @@ export function isLesson(run: RunInfo | null): boolean {
 
 /** `siteUrl` is null if the site has no public URL. A run without an author goes on to its last frame. */
 export function exportedCues({ cues, run }: CuedDocument, siteUrl: string | null): readonly Cue[] {
-  const linked = cues.map((cue) =>
-    cue.kind === 'slide' ? { ...cue, slide: withPublicLinks(cue.slide, siteUrl) } : cue,
-  );
+  const linked = cues.map((cue) => {
+    if (cue.kind !== 'slide') return cue;
+    const blocks = blocksWithPublicLinks(cue.slide.blocks, siteUrl);
+    return { ...cue, slide: { ...cue.slide, blocks } };
+  });
   const last = cues.at(-1);
   if (run === null || isLesson(run) || (last !== undefined && last.kind !== 'step')) return linked;
   const frame = run.frames - 1;
@@ -42,15 +43,6 @@ export function exportedCues({ cues, run }: CuedDocument, siteUrl: string | null
   return [...linked, { ...end, ...place, name: captions().end }];
 }
 
-function withPublicLinks(slide: Slide, siteUrl: string | null): Slide {
-  const blocks = slide.blocks.flatMap((block): ShownBlock | [] => {
-    if (block.of !== 'link') return block;
-    const { link } = withPublicLink({ link: block.href }, siteUrl);
-    return link === undefined ? [] : { ...block, href: link };
-  });
-  return { ...slide, blocks };
-}
-
 /** What an export leaves out of a document. `advice` says it of the links on slides with these headings. */
 export function warningsOf(
   { cues, problems }: CueList,
@@ -59,7 +51,7 @@ export function warningsOf(
 ): readonly string[] {
   const unlinked = cues.flatMap((cue) =>
     cue.kind === 'slide' &&
-    withPublicLinks(cue.slide, siteUrl).blocks.length < cue.slide.blocks.length
+    blocksWithPublicLinks(cue.slide.blocks, siteUrl).length < cue.slide.blocks.length
       ? t().quoted(cue.name)
       : [],
   );
@@ -84,11 +76,9 @@ export function captionOf(cue: Cue, summary: string): Caption {
   const name = isLesson(run) ? run.steps.find((step) => step.frame === frame)?.name : undefined;
   if (answers === null) return textCaption(text ?? name ?? summary, chosen);
   // A question that no step answers has its right choice as the caption.
-  const words =
-    (text ?? name) === undefined
-      ? textCaption(answers.choices[answers.right]?.label ?? '', answers.ask)
-      : textCaption(text ?? name ?? '', answerLine(answers));
-  return { ...words, letter: letterOf(answers.right) };
+  const [told, letter] = [text ?? name, letterOf(answers.right)];
+  if (told !== undefined) return { ...textCaption(told, answerLine(answers)), letter };
+  return { ...textCaption(answers.choices[answers.right]?.label ?? '', answers.ask), letter };
 }
 
 /** Which model a document shows, or which two runs it compares. */

@@ -26,16 +26,14 @@ type RunCue = Extract<Cue, { readonly run: unknown }>;
 /** `size` gives the shape of the video's frames. */
 export interface Survey {
   readonly session: Session;
+  /** The document's own run; null for a comparison. */
+  readonly own: RunInfo | null;
   readonly size: Size;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** One part for each cue. `own` is the document's own run. Throws if the worker rejects a request. */
-export async function partsOfCues(
-  cues: readonly Cue[],
-  own: RunInfo | null,
-  survey: Survey,
-): Promise<Part[]> {
+/** One part for each cue. Throws if the worker rejects a request. */
+export async function partsOfCues(cues: readonly Cue[], survey: Survey): Promise<Part[]> {
   const parts: Part[] = [];
   for (const [at, cue] of cues.entries()) {
     survey.signal?.throwIfAborted();
@@ -43,7 +41,7 @@ export async function partsOfCues(
     const part = { ...still, words: captionOf(cue, ''), motion: [], events: [] };
     if (cue.kind === 'slide') parts.push(part);
     else if (cue.kind === 'comparison') parts.push({ ...part, ...(await compared(cue, survey)) });
-    else parts.push({ ...part, ...(await played(cue, { previous: cues[at - 1], own }, survey)) });
+    else parts.push({ ...part, ...(await played(cue, cues[at - 1], survey)) });
   }
   return parts;
 }
@@ -57,18 +55,14 @@ async function compared(cue: Cue & ComparisonCue, { session }: Survey) {
   return { from, frame, preludes: [{ words, motion }], harm: isOutcome ? 1 : 0 };
 }
 
-async function played(
-  cue: RunCue,
-  { previous, own }: { previous: Cue | undefined; own: RunInfo | null },
-  survey: Survey,
-) {
+async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
   const { run, from, frame, legs } = cue;
+  const { session, own } = survey;
   const { runId } = run;
   const sentences = await allPages(
     from,
     frame + 1,
-    async (range) =>
-      (await survey.session.request({ type: 'sentences', runId, ...range })).sentences,
+    async (range) => (await session.request({ type: 'sentences', runId, ...range })).sentences,
   );
   const summaryAt = (at: FrameIndex): string => headlineOf(sentences[at - from]);
   const reached = await reachedBy(cue, survey);
@@ -105,7 +99,7 @@ async function played(
   };
 }
 
-/** What the author calls the steps that a cue is included with, so that viewers know why the run changes. It could give an answer away. */
+/** The heading of the step that includes a cue, which tells viewers why the run changes. A question has none, because it could give the answer away. */
 function headingOf(cue: RunCue, own: RunInfo | null): string {
   const name = own?.steps.find(({ label }) => label === cue.label)?.name ?? cue.label;
   return cue.kind !== 'step' || name === cue.label || name === cue.name ? '' : name;

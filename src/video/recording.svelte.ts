@@ -9,7 +9,7 @@ import { videoOf } from './script-of-document';
 import { sweepOf } from './try-sweep';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
-import { contentLoader, type FrameContent, type Video } from './subject';
+import { contentOf, type FrameContent, type Video } from './subject';
 import type { Session } from '#app/run/session.svelte.ts';
 import type { RunContext } from '#app/run/context';
 import { translated } from '#i18n/texts';
@@ -26,7 +26,7 @@ export class Recording {
   progress = { done: 0, total: 0 };
   /** A video frame, or nothing while the stage is shown alone. */
   shown = $state.raw<FrameContent>();
-  private load: ReturnType<typeof contentLoader> | undefined;
+  private video: Video | undefined;
   private document: CuedDocument | undefined;
 
   private readonly session: Session;
@@ -40,9 +40,11 @@ export class Recording {
     return (await this.session.request({ type: 'catalogue' })).catalogue;
   }
 
-  /** Opens a scenario by id, or a file. With `tryAt`, such as `try`, it opens the lesson's Try it instead. */
+  /** Opens a scenario by its id, a comparison by its hash, or a file. With `tryAt`, such as `try`, it opens the lesson's Try it instead. */
   async open(what: string | (Source & { isLesson?: true }), tryAt?: string): Promise<Opened> {
     const { session } = this;
+    if (typeof what === 'string' && what.startsWith('#/'))
+      return await this.openDocument({ comparison: comparisonOf(what) });
     if (typeof what !== 'string' && what.isLesson) {
       const { text, name } = what;
       const { id } = await session.request({ type: 'addLesson', text, name, keep: false });
@@ -56,23 +58,13 @@ export class Recording {
     if (!isOpen || session.run === null)
       throw new Error(session.failure?.sentence ?? session.failure?.reason ?? 'no run is open');
     if (session.run.kind !== 'tryIt') return await this.openDocument({ runId: session.run.runId });
-    return this.begin(await sweepOf(session, session.run), []);
-  }
-
-  /** Opens the comparison that a URL hash names, such as `kips/lost-record`. Throws if there is none. */
-  async openComparison(hash: string): Promise<Opened> {
-    return await this.openDocument({ comparison: comparisonOf(hash) });
-  }
-
-  /** The frame that answers the open run's first question, or else its last frame. */
-  answerFrame(): number {
-    const { run } = this.session;
-    return run?.questions[0]?.answeredAt ?? (run?.frames ?? 1) - 1;
+    this.video = await sweepOf(session, session.run);
+    return { ...this.video.script, warnings: [] };
   }
 
   /** Shows a video frame and resolves once it is in the document. Throws if the run has no such position. */
   async show(shown: VideoFrameState): Promise<void> {
-    this.shown = await this.load?.(shown);
+    this.shown = this.video && (await contentOf(this.video, this.size, shown));
     await tick();
     await Promise.allSettled([...document.images].map((image) => image.decode()));
   }
@@ -100,13 +92,9 @@ export class Recording {
     await this.document?.close();
     const opened = await CuedDocument.open(this.context.simulator, subject);
     this.document = opened;
-    const video = await videoOf(opened, { session: opened.session, size, siteUrl });
-    return this.begin(video, warningsOf(opened, siteUrl, slides().linksNeedSiteUrl));
-  }
-
-  private begin(video: Video, warnings: readonly string[]): Opened {
-    this.load = contentLoader(video, this.size);
-    return { ...video.script, warnings };
+    this.video = await videoOf(opened, { session: opened.session, size, siteUrl });
+    const warnings = warningsOf(opened, siteUrl, slides().linksNeedSiteUrl);
+    return { ...this.video.script, warnings };
   }
 }
 

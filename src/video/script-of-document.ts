@@ -19,7 +19,7 @@ import { sceneLoaderOf, type Video } from './subject';
 /** The video of a document, a run or a comparison. Throws if the worker rejects a request. */
 export async function videoOf(
   document: CuedDocument,
-  survey: Survey & { readonly siteUrl: string | null },
+  survey: Omit<Survey, 'own'> & { readonly siteUrl: string | null },
 ): Promise<Video> {
   const { run } = document;
   // A lesson's own Try it has a video of its own.
@@ -31,11 +31,8 @@ export async function videoOf(
   const cues = exportedCues(document, survey.siteUrl).filter(isShown);
   const [first, last] = [cues[0], cues.at(-1)];
   const closing = last?.kind === 'slide' && last.label === CLOSING_LABEL ? last.slide : undefined;
-  const parts = await partsOfCues(
-    closing && cues.length > 1 ? cues.slice(0, -1) : cues,
-    run,
-    survey,
-  );
+  const played = closing && cues.length > 1 ? cues.slice(0, -1) : cues;
+  const parts = await partsOfCues(played, { ...survey, own: run });
   const script =
     run === null
       ? scriptOfComparison(first as ComparisonCue, parts)

@@ -24,13 +24,12 @@ export interface FrameContent extends VideoScene, FrameFormat {
   readonly shown: VideoFrameState;
 }
 
-export function contentLoader({ script: { scenario }, sceneAt }: Video, format: FrameFormat) {
-  return async (shown: VideoFrameState): Promise<FrameContent> => ({
-    ...(await sceneAt(shown)),
-    ...format,
-    scenario,
-    shown,
-  });
+export async function contentOf(
+  { script, sceneAt }: Pick<Video, 'sceneAt'> & { readonly script: VideoScript | null },
+  format: FrameFormat,
+  shown: VideoFrameState,
+): Promise<FrameContent> {
+  return { ...(await sceneAt(shown)), ...format, scenario: script?.scenario ?? null, shown };
 }
 
 /** Keeps only the frames of the cue that was shown last. The page's own playhead stays where it is. */

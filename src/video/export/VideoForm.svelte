@@ -58,6 +58,7 @@
   const plan = $derived(planOf(script, clip, choices, seconds));
   const problem = $derived(support[choices.format] ?? plan.problem);
   const offer = $derived(OFFERS[choices.format]);
+  const heights = $derived(offer.heights.toSorted((one, other) => one - other));
 
   function currentStep(): Clip {
     return steps.some(({ label }) => label === step) ? { from: step, to: step } : {};
@@ -79,6 +80,25 @@
     onexport({ video, clip, shots: plan.shots, choices });
   }
 </script>
+
+{#snippet select(
+  key: 'height' | 'fps' | 'pace',
+  name: string,
+  values: readonly number[],
+  textOf: (value: number) => string,
+)}
+  <label class="field">
+    <span>{name}</span>
+    <select
+      value={values.length > 1 ? choices[key] : values[0]}
+      onchange={({ currentTarget }) => {
+        onchange({ ...choices, [key]: Number(currentTarget.value) });
+      }}
+    >
+      {#each values as value (value)}<option {value}>{textOf(value)}</option>{/each}
+    </select>
+  </label>
+{/snippet}
 
 <form class="flow" onsubmit={send}>
   <fieldset>
@@ -127,42 +147,9 @@
     </div>
   {/if}
   <div class="cards">
-    <label class="field">
-      <span>{t().size}</span>
-      <select
-        value={choices.height}
-        onchange={(event) => {
-          onchange({ ...choices, height: Number(event.currentTarget.value) });
-        }}
-      >
-        {#each offer.heights.toSorted((one, other) => one - other) as height (height)}
-          <option value={height}>{sizeText(height)}</option>
-        {/each}
-      </select>
-    </label>
-    <label class="field">
-      <span>{t().frameRate}</span>
-      <select
-        value={choices.fps}
-        onchange={(event) => {
-          onchange({ ...choices, fps: Number(event.currentTarget.value) });
-        }}
-      >
-        {#each offer.rates as rate (rate)}<option value={rate}>{rate}</option>{/each}
-      </select>
-    </label>
-    <label class="field">
-      <span>{t().speed}</span>
-      <select
-        value={seconds === null ? choices.pace : 1}
-        disabled={seconds !== null}
-        onchange={(event) => {
-          onchange({ ...choices, pace: Number(event.currentTarget.value) });
-        }}
-      >
-        {#each PACES as pace (pace)}<option value={pace}>{pace}×</option>{/each}
-      </select>
-    </label>
+    {@render select('height', t().size, heights, sizeText)}
+    {@render select('fps', t().frameRate, offer.rates, String)}
+    {@render select('pace', t().speed, seconds === null ? PACES : [1], (pace) => `${pace}×`)}
     <label class="field">
       <span>{t().length}</span>
       <input type="number" min="1" placeholder={t().anyLength} bind:value={seconds} />

@@ -5,7 +5,7 @@ import { companionFiles, companionsOf, framesOf } from '../layout/plan';
 import { frameFormatOf, type Clip } from '../layout/range';
 import type { Shot } from '../layout/script';
 import { imageSize } from '../layout/stage-area';
-import { contentLoader, type Video } from '../subject';
+import { contentOf, type Video } from '../subject';
 import type { ExportChoices } from './export-choices';
 import { FrameRenderer, layoutSize } from './frame-renderer.svelte';
 import { sizeOf } from './plan';
@@ -27,7 +27,7 @@ export interface Watch {
 export async function videoFilesOf(task: VideoTask, { signal, onprogress }: Watch) {
   const { clip, shots, choices } = task;
   const format = frameFormatOf(clip, sizeOf(choices));
-  const load = contentLoader(task.video, layoutSize(format));
+  const load = (shown: VideoFrameState) => contentOf(task.video, layoutSize(format), shown);
   const renderer = new FrameRenderer({ ...format, theme: choices.theme });
   const paint = async (shown: VideoFrameState) => renderer.paint(await load(shown));
   const bitmap = async (shown: VideoFrameState) => (await paint(shown)).transferToImageBitmap();

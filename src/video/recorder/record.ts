@@ -3,7 +3,6 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ResolvedNames } from '#cli/subcommand';
-import { comparisonHashOf } from '#files/link-route';
 import { textSlide } from '#lessons/slide';
 import { linkProblem } from '#files/slide-link';
 import { loadLanguage } from '#i18n/load';
@@ -127,7 +126,7 @@ async function openSubject({ stage, options, signal }: Job, subject: Subject, sp
   signal.throwIfAborted();
   const siteUrl = siteUrlOf(process.env['SITE_URL']);
   const opened = await (typeof subject === 'string'
-    ? stage[comparisonHashOf(subject) === null ? 'open' : 'openComparison'](subject)
+    ? stage.open(subject)
     : 'tryAt' in subject
       ? stage.open(subject.lesson, subject.tryAt)
       : stage.open(subject.code ?? subject));

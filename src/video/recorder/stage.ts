@@ -79,13 +79,10 @@ export async function openStage(site: Site, { width, height, theme, lang, frame 
         .evaluate((it, given) => it.open(...given), args)
         .catch(rethrow)
         .finally(idle),
-    openComparison: (hash: string) =>
-      recording.evaluate((it, given) => it.openComparison(given), hash).catch(rethrow),
     picture: (shown: VideoFrameState) =>
       recording.evaluate((it, given) => it.show(given), shown).then(capture, rethrow),
     exportDeck: (task: DeckTask) =>
       recording.evaluate((it, given) => it.exportDeck(given), task).catch(rethrow),
-    answerFrame: () => recording.evaluate((it) => it.answerFrame()),
     deckProgress: () => recording.evaluate((it) => it.progress),
     stageOnly: (view: Parameters<Recording['showStage']>[0]) =>
       recording.evaluate((it, given) => it.showStage(given), view).then(capture, rethrow),

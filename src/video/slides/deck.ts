@@ -13,7 +13,7 @@ import type { VideoFrameState } from '../layout/frames';
 import type { Caption, Shot } from '../layout/script';
 import type { FrameFormat } from '../layout/size';
 import { headlineOf } from '../parts';
-import { sceneLoaderOf, type FrameContent } from '../subject';
+import { contentOf, sceneLoaderOf, type FrameContent } from '../subject';
 
 /** A slide in px, which at 96 px to the inch is PowerPoint's widescreen size. */
 export const SLIDE: FrameFormat = { width: 1_280, height: 720, shows: 'stage and caption' };
@@ -65,12 +65,7 @@ export async function deckOf(document: CuedDocument, siteUrl: string | null): Pr
         { frame: shown.position, ms: REST_MS, moves: false },
       ].map((shot) => ({ ...shot, cue: shown.cue, words: shown.words, chapter: '' }));
     },
-    contentOf: async (shown, format) => ({
-      ...(await sceneAt(shown)),
-      ...format,
-      scenario: null,
-      shown,
-    }),
+    contentOf: (shown, format) => contentOf({ sceneAt, script: null }, format, shown),
   };
 }
 

@@ -2,7 +2,6 @@
   import t from '#texts/export';
   import { tick } from 'svelte';
   import { supportOf } from '#video/export/support';
-  import { EXPORT_FORMATS, type ExportOption } from '#files/export-formats';
   import { deckOf } from '#video/slides/deck';
   import { powerPointFileOf } from '#video/slides/powerpoint-file';
   import { showForPrinting } from '#video/slides/printed-pages';
@@ -12,7 +11,6 @@
 
   /** A slide for each press, as a PowerPoint file or for the browser's print dialog. */
   const { format, subject, document, exporter }: PanelProps = $props();
-  const options: readonly ExportOption[] = $derived(EXPORT_FORMATS[format].options);
   let isDark = $state(false);
   let wantsClips = $state(true);
   /** Why this browser cannot make clips, or null. */
@@ -24,7 +22,7 @@
     let isReadyToPrint = false as boolean;
     await exporter.start(async (watch) => {
       const deck = await deckOf(document, publicLink());
-      if (format === 'pdf') {
+      if (format.name === 'pdf') {
         await showForPrinting(deck, { ...watch, theme });
         isReadyToPrint = true;
         return null;
@@ -39,7 +37,7 @@
 </script>
 
 <Warnings {document} />
-{#if options.includes('clips')}
+{#if format.options.includes('clips')}
   <label class={['option', { muted: clipProblem !== null }]}>
     <input
       type="checkbox"
@@ -52,5 +50,5 @@
 {/if}
 <label class="option"><input type="checkbox" bind:checked={isDark} /> {t().darkSlides}</label>
 <button type="button" class="primary" onclick={start}>
-  {format === 'pdf' ? t().printButton : t().export}
+  {format.name === 'pdf' ? t().printButton : t().export}
 </button>

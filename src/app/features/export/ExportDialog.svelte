@@ -77,7 +77,7 @@
       {const Panel = $derived(PANELS[format.madeAs])}
       <p>{t()[`${format.name}Summary`]}</p>
       {#await opening then document}
-        <Panel format={format.name} {subject} {document} {exporter} {onclose} />
+        <Panel {format} {subject} {document} {exporter} {onclose} />
       {:catch error}
         <p class="callout error" role="alert">{t().exportFailed(reasonOf(error))}</p>
       {/await}

@@ -1,5 +1,5 @@
 import type { CuedDocument, CueSubject } from '#cues/document.svelte.ts';
-import type { ExportFormat } from '#files/export-formats';
+import type { exportFormats } from '#files/export-formats';
 import type { ExportSubject } from '#files/single-file';
 import { stemOf } from '#i18n/file-name';
 import { playlistToShow, talkDocument } from '#present/playlists/find-playlist';
@@ -27,7 +27,7 @@ export interface Exportable {
 
 /** What the dialog gives the panel of each format. */
 export interface PanelProps {
-  readonly format: ExportFormat;
+  readonly format: (typeof exportFormats)[number];
   readonly subject: Exportable;
   readonly document: CuedDocument;
   readonly exporter: Exporter;
