@@ -35,6 +35,7 @@ import { fileProblems, lessonIn } from '#worker/lessons/file-problems';
 import { replayLesson } from '#worker/lessons/replay-lesson';
 import type { LinkContent } from '#worker/links/write-link';
 import { unstoredRun } from '#worker/runs/run-file';
+import { Scenarios } from '#worker/scenarios/scenarios';
 import { scenarioRun } from '#worker/storage/run';
 import { STORED_IN_BROWSER, wrongLinkError } from './link-advice';
 import { PicturesBeside } from './pictures-beside';
@@ -42,6 +43,9 @@ import { showingProgress } from './progress';
 import { CliError, codeOf, EXIT, type Context } from './subcommand';
 
 const SCENARIO_NAMES = [...scenarioLoaders.keys(), ...RENAMED_SCENARIOS.keys()];
+
+/** The scenarios that a document can include. */
+export const builtIn = new Scenarios(scenarioLoaders, () => null, figureLoaders);
 
 /** Something that can be replayed or recorded. `label` names its file in messages. */
 export type Playable =
@@ -93,14 +97,12 @@ const PLAYABLES: Record<
         });
         continue;
       }
-      const scenario = await (scenarioLoaders.get(id) ?? figureLoaders.get(id))?.();
-      if (scenario === undefined) {
-        throw new InputError(
-          `items[${ids.indexOf(id)}].scenarioId`,
-          `there is no scenario “${id}”`,
-        );
-      }
-      playables.push({ scenario });
+      const scenario = await builtIn.find(id);
+      if (scenario !== null) playables.push({ scenario });
+    }
+    if (playables.length === 0) {
+      const at = ids.findIndex((id) => id !== null);
+      throw new InputError(`items[${at}].scenarioId`, `there is no scenario “${ids[at]}”`);
     }
     warnAboutItems(items, playables, { text: source.text, label }, context);
     return playables;
@@ -113,7 +115,7 @@ const PLAYABLES: Record<
   },
 };
 
-/** Only warns, because whole scenarios are replayed and recorded, whichever of their steps a talk names. */
+/** Only warns, because whole scenarios are replayed, and a video leaves out a step that does not exist. */
 function warnAboutItems(
   items: readonly PlaylistItem[],
   playables: readonly Playable[],
@@ -222,10 +224,10 @@ export async function replay(
 }
 
 /** Keeps a link or a video from being made of Markdown that disagrees with its run. Throws CliError. */
-export function checkProblems(playable: Playable, track: TrackHandle): void {
+export async function checkProblems(playable: Playable, track: TrackHandle): Promise<void> {
   if (!('lesson' in playable) || !playable.isMarkdown) return;
   const lesson = outgoingLesson(playable.lesson);
-  const problems = fileProblems({ ...playable, lesson }, track, playable.label);
+  const problems = await fileProblems({ ...playable, lesson }, track, playable.label, builtIn);
   if (problems.length > 0) throw new CliError(problems.join('\nisrscope: '), EXIT.failed);
 }
 

@@ -2,12 +2,12 @@
   import { untrack } from 'svelte';
   import { getRunContext } from '#app/run/context';
   import CuePicture from './CuePicture.svelte';
-  import { Excursion } from './excursion.svelte';
+  import { ExcursionPlayer } from './excursion.svelte';
 
   /** Covers the stage, which is its parent, while the playhead is at a slide, a replay or an include. */
   const context = getRunContext();
   const { session, prompts } = context;
-  const excursion = new Excursion(context);
+  const excursion = new ExcursionPlayer(context);
   const runId = $derived(session.run?.runId);
   const language = $derived(session.run?.language);
   let width = $state(0);

@@ -1,11 +1,12 @@
 /** The cues of a step that includes steps of another scenario. */
 import { DAY_LABELS, isFigureLesson } from '#content/essay/figure-lessons';
 import type { FrameIndex } from '#core/ids';
+import { indexOfStep } from '#lessons/find-step';
 import t from '#texts/present';
 import type { RunInfo, StepInfo } from '#worker/protocol/index';
 import type { QuestionCue, StepCue } from './cue';
 import { cueOfStop, wayIn } from './run-cues';
-import { stopsOf, type Stop } from './stops';
+import { stopsOf } from './stops';
 
 interface Audience {
   /** The last frame of the included run that the audience has seen for certain. */
@@ -22,8 +23,9 @@ export function includedCues(
 ): readonly (StepCue | QuestionCue)[] | string {
   const { from, to } = step.include ?? {};
   const all = stopsOf(run);
-  const first = from === undefined ? 0 : indexOfStep(all, from);
-  const last = to === undefined ? all.length - 1 : indexOfStep(all, to);
+  const steps = all.map((stop) => stop.step);
+  const first = from === undefined ? 0 : indexOfStep(steps, from);
+  const last = to === undefined ? all.length - 1 : indexOfStep(steps, to);
   if (first === -1 || last === -1)
     return t().includedStepMissing(run.title, (first === -1 ? from : to) ?? '');
   if (first > last) return t().includedStepsReversed(run.title, from ?? '', to ?? '');
@@ -51,11 +53,4 @@ export function includedCues(
 function startOf({ scenarioId, steps }: RunInfo): FrameIndex {
   const first = isFigureLesson(scenarioId ?? '') ? DAY_LABELS.first : steps[0]?.label;
   return steps.find(({ label }) => label === first)?.frame ?? 0;
-}
-
-/** An author may write a step's label, or the name that the story shows. */
-function indexOfStep(stops: readonly Stop[], given: string): number {
-  const index = stops.findIndex(({ step }) => step?.label === given);
-  if (index !== -1) return index;
-  return stops.findIndex(({ step }) => step?.name.toLowerCase() === given.toLowerCase());
 }

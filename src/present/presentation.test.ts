@@ -313,7 +313,7 @@ test('the presenter sees a question of the next scenario with its answer', async
     ...stepsOf('follower-leaves-the-isr', 'healthy'),
     ...stepsOf('leader-failover', asked?.beat?.label ?? ''),
   ];
-  const { session, presentation, go } = await course(items);
+  const { presentation, go } = await course(items);
   const preview = await previewOf(presentation.navigation);
   await go(1);
   expect(presentation.navigation.question?.ask).toBe(asked?.question?.ask);

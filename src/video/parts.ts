@@ -2,14 +2,15 @@
 import { movementsOn } from '#app/drawing/parts';
 import type { Session } from '#app/run/session.svelte.ts';
 import type { FrameIndex } from '#core/ids';
-import type { ComparisonCue, Cue, QuestionCue, StepCue, TryCue } from '#cues/cue';
+import { isOfRun, type ComparisonCue, type Cue } from '#cues/cue';
 import { movesOf as movesOfCue } from '#cues/scene';
 import { figureWording } from '#present/figure-wording';
 import t from '#texts/present';
-import type { FrameData, FrameSentence } from '#worker/protocol/index';
+import type { FrameData, FrameSentence, RunInfo } from '#worker/protocol/index';
 import { captionOf, isLesson } from './exported-cues';
+import { harmOf, lossAt } from './harm';
 import { videoMs } from './layout/frames';
-import { harmOf, movesOf, scaled, type Reached } from './layout/motion';
+import { movesOf, scaled } from './layout/motion';
 import { textCaption, type Part, type Prelude } from './layout/script';
 import type { Size } from './layout/size';
 import { spansOf } from './layout/spans';
@@ -20,11 +21,13 @@ const MEASURED_FRAMES_MAX = 2_000;
 /** The page can respond between two requests for frames. */
 const FRAMES_AT_ONCE = 10;
 
-type RunCue = Cue & (StepCue | QuestionCue | TryCue);
+type RunCue = Extract<Cue, { readonly run: unknown }>;
 
 /** `size` gives the shape of the video's frames. */
 export interface Survey {
   readonly session: Session;
+  /** The document's own run; null for a comparison. */
+  readonly own: RunInfo | null;
   readonly size: Size;
   readonly signal?: AbortSignal | undefined;
 }
@@ -54,12 +57,12 @@ async function compared(cue: Cue & ComparisonCue, { session }: Survey) {
 
 async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
   const { run, from, frame, legs } = cue;
+  const { session, own } = survey;
   const { runId } = run;
   const sentences = await allPages(
     from,
     frame + 1,
-    async (range) =>
-      (await survey.session.request({ type: 'sentences', runId, ...range })).sentences,
+    async (range) => (await session.request({ type: 'sentences', runId, ...range })).sentences,
   );
   const summaryAt = (at: FrameIndex): string => headlineOf(sentences[at - from]);
   const reached = await reachedBy(cue, survey);
@@ -67,29 +70,39 @@ async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
     const motion = movesOf(reached.slice((legs[at - 1]?.frame ?? from) - from, leg.frame - from));
     return videoMs(motion) > leg.mostMs ? scaled(motion, leg.mostMs) : motion;
   });
+  const heading = run === own ? '' : headingOf(cue, own);
   const preludes = legs.slice(0, -1).map(({ frame: end, leastMs }, at): Prelude => {
-    const name = run.steps.find((step) => step.frame === end)?.name ?? '';
+    const name = heading || (run.steps.find((step) => step.frame === end)?.name ?? '');
     return { words: textCaption(name, t().fastForwarding), motion: motions[at] ?? [], leastMs };
   });
+  const words = captionOf(cue, summaryAt(frame));
   const step = cue.kind === 'step' ? run.steps.find((each) => each.frame === frame) : undefined;
   const eventAt = step?.eventAt ?? (step === undefined && cue.kind === 'step' ? 0 : frame);
-  const events = sentences.slice(frame === 0 ? 0 : (legs.at(-2)?.frame ?? from) - from + 1);
-  const isOnStage = previous?.kind === 'step' || previous?.kind === 'question';
+  const skipped = (legs.at(-2)?.frame ?? from) - from;
+  const events = sentences.slice(frame === 0 ? 0 : skipped + 1);
+  const losses = reached.slice(skipped).map(({ loss }) => loss);
   // In a run without an author, the state is told until a step's event.
   const before = step?.automatic === undefined && isLesson(run) ? cue.name : summaryAt(from);
   return {
     from,
     frame,
-    words: captionOf(cue, summaryAt(frame)),
+    words: words.kind === 'text' ? { ...words, lead: words.lead || heading } : words,
     preludes,
     motion: motions.at(-1) ?? [],
     events,
     eventAt,
     before: cue.kind === 'result' ? cue.run.tryIt.question : before,
-    harm: cue.kind === 'step' ? harmOf(events) : 0,
-    follows: isOnStage && previous.run === run && previous.frame === from && legs.length === 1,
+    harm: cue.kind === 'step' ? harmOf(events, losses, run === own) : 0,
+    follows:
+      isOfRun(previous) && previous.run === run && previous.frame === from && legs.length === 1,
     ...(cue.kind === 'step' && step === undefined && { lineLabel: `frame ${frame}` }),
   };
+}
+
+/** The heading of the step that includes a cue, which tells viewers why the run changes. A question has none, because it could give the answer away. */
+function headingOf(cue: RunCue, own: RunInfo | null): string {
+  const name = own?.steps.find(({ label }) => label === cue.label)?.name ?? cue.label;
+  return cue.kind !== 'step' || name === cue.label || name === cue.name ? '' : name;
 }
 
 export function headlineOf(frame: FrameSentence | undefined): string {
@@ -97,7 +110,7 @@ export function headlineOf(frame: FrameSentence | undefined): string {
 }
 
 /** The transition to each frame of a cue's movement. */
-async function reachedBy({ run, from, frame }: RunCue, survey: Survey): Promise<Reached[]> {
+async function reachedBy({ run, from, frame }: RunCue, survey: Survey) {
   const { session, size, signal } = survey;
   const { runId } = run;
   const durations = await allPages(
@@ -108,19 +121,21 @@ async function reachedBy({ run, from, frame }: RunCue, survey: Survey): Promise<
   const faults = new Set((await session.request({ type: 'faultFrames', runId })).frames);
   const movementOf = movementsOn(stageArea(size, run), figureWording(run.scenarioId));
   let before: FrameData | null = null;
-  const spans = await allPages(from, Math.min(frame + 1, MEASURED_FRAMES_MAX), async (range) => {
+  const measured = await allPages(from, Math.min(frame + 1, MEASURED_FRAMES_MAX), async (range) => {
     signal?.throwIfAborted();
     const to = Math.min(range.to, range.from + FRAMES_AT_ONCE);
     const { frames } = await session.request({ type: 'frames', runId, from: range.from, to });
     return frames.map((each) => {
       const moment = { before, frame: each };
       before = each;
-      return each.index === from ? [] : spansOf(each, (phase) => movementOf(moment, phase));
+      if (moment.before === null) return { loss: 0 };
+      const spans = spansOf(each, (phase) => movementOf(moment, phase));
+      return { spans, loss: lossAt(moment.before, each) };
     });
   });
   return durations.map((ms, at) => {
     const index = from + 1 + at;
-    return { frame: index, ms, spans: spans[at + 1], isFault: faults.has(index) };
+    return { frame: index, ms, loss: 0, ...measured[at + 1], isFault: faults.has(index) };
   });
 }
 

@@ -67,8 +67,12 @@ export function opening<Params>(
   return queued(async (context, params) => await opened(context, await open(context, params)));
 }
 
-export async function opened(context: WorkerContext, active: ActiveRun): Promise<Opened> {
-  context.runs.retain(active);
+export async function opened(
+  context: WorkerContext,
+  active: ActiveRun,
+  how?: { isVisit: boolean },
+): Promise<Opened> {
+  context.runs.retain(active, how);
   try {
     return { type: 'opened', ...(await context.snapshot(active)), frame: active.open.playhead };
   } catch (error) {

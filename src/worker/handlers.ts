@@ -104,7 +104,8 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   }),
   openScenario: queued(async (context, { scenarioId, at, keepsPlace }) => {
     if (!isShareCode(scenarioId)) {
-      return await opened(context, await context.loader.openScenario(scenarioId, at, keepsPlace));
+      const active = await context.loader.openScenario(scenarioId, at, keepsPlace);
+      return await opened(context, active, { isVisit: keepsPlace !== true });
     }
     const { active, warning } = await (await links()).openLink(context, scenarioId, at);
     const response = await opened(context, active);

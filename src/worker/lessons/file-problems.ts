@@ -6,6 +6,7 @@ import { commandNumberOfLabel } from '#lessons/check';
 import { breaksOf, problemsOf, type LessonProblem } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import t from '#texts/own-lessons';
+import { partProblems, type ScenarioFinder } from './part-problems';
 import { replayOf } from './review';
 import { whyNever } from './why-never';
 
@@ -20,16 +21,21 @@ export function lessonIn({ lesson, isMarkdown }: LessonFile, track: TrackHandle)
 }
 
 /** The problems that do not keep a lesson from opening, such as a failed expectation. Each sentence names the file and its line. */
-export function fileProblems(
+export async function fileProblems(
   file: LessonFile,
   track: TrackHandle,
   label: string,
-): readonly string[] {
+  scenarios: ScenarioFinder,
+): Promise<readonly string[]> {
   const problems = problemsOf(lessonIn(file, track), replayOf(track));
   const all = file.isMarkdown
     ? [...failedCommands(track), ...problems.map((each) => withAdvice(each, file))]
     : problems;
-  const placed = all.map((problem) => ({ ...problem, line: file.lineOf(problem.field) }));
+  const ofParts = await partProblems(file.lesson, track, scenarios);
+  const placed = [...all, ...ofParts].map((problem) => ({
+    ...problem,
+    line: file.lineOf(problem.field),
+  }));
   // Problems are sorted by line, because the first one often causes the others.
   if (file.isMarkdown) placed.sort((one, other) => (one.line ?? 0) - (other.line ?? 0));
   return placed.map(({ field, line, sentence }) =>

@@ -101,7 +101,7 @@ export async function addLesson(
     file = await readLessonFile({ text, name });
     const track = await replayLesson(file.lesson);
     const lesson = asUserLesson(lessonIn(file, track), 'lesson');
-    const problems = fileProblems(file, track, label);
+    const problems = await fileProblems(file, track, label, context.scenarios);
     await checkVariations(lesson);
     const content = writeLesson(lesson);
     const store = context.scenarios.lessonStore;

@@ -153,7 +153,7 @@ export interface SimulatorRequests {
   /**
    * Opens a scenario's own run. `at` is a frame, a step label, a position of the scenario's Try it, or null for the opening
    * step. `scenarioId` can also be a share code, which carries a lesson or a run. With `keepsPlace`, the playhead stays where
-   * the user left it.
+   * the user left it, and the run that was open last stays the same.
    */
   openScenario: Call<
     { scenarioId: string; at: FrameIndex | string | null; keepsPlace?: boolean },

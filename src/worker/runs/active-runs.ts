@@ -63,9 +63,10 @@ export class ActiveRuns {
     }));
   }
 
-  retain(active: ActiveRun): void {
+  /** Without `isVisit`, the run does not become the one that was open last. */
+  retain(active: ActiveRun, { isVisit = true } = {}): void {
     active.references += 1;
-    if (!active.open.isEphemeral) this.lastOpenedId = active.open.run.runId;
+    if (isVisit && !active.open.isEphemeral) this.lastOpenedId = active.open.run.runId;
   }
 
   /** Releases one reference to a run. Releasing the last one frees the run's memory and its lock. */
@@ -84,10 +85,10 @@ export class ActiveRuns {
     runId: string,
     fresh: RunSource | null,
     frameOf: (track: TrackHandle) => FrameIndex | null,
-    ignoresSize = false,
+    { ignoresSize = false, isVisit = true } = {},
   ): Promise<ActiveRun> {
     const active = this.find(runId);
-    const puts = sessionPut(runId);
+    const puts = isVisit ? sessionPut(runId) : [];
     if (active === null) {
       return await this.activate(runId, puts, async (role) => {
         const open = await this.load(runId, fresh, role, ignoresSize);

@@ -101,8 +101,13 @@ export class RunLoader {
     const position = readTryPosition(at);
     if (position && scenario.tryIt)
       return this.runs.addUnstored(await this.tryRun(scenario, position));
-    if (keepsPlace) return await this.openRun(scenarioRunId(scenario), null);
-    return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
+    if (!keepsPlace)
+      return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
+    await this.repository.refresh();
+    const runId = scenarioRunId(scenario);
+    const frameOf = (track: TrackHandle) =>
+      this.repository.has(runId) ? null : frameIn(scenario, track, null);
+    return await this.runs.open(runId, scenarioRun(scenario), frameOf, { isVisit: false });
   }
 
   async previewScenario(scenarioId: string): Promise<ActiveRun> {
@@ -151,7 +156,7 @@ export class RunLoader {
       return await this.openOwnRunOf(scenario, (track) => Math.min(place, track.frameCount - 1));
     }
     try {
-      return await this.runs.open(runId, null, frameOf, ignoresSize);
+      return await this.runs.open(runId, null, frameOf, { ignoresSize });
     } catch (error) {
       if (error instanceof UnusableRun) return await this.openInstead(error);
       throw error;

@@ -39,10 +39,14 @@ export class Scenarios {
     return stored.flatMap(({ id, lesson }) => (id.startsWith(TALK_PREFIX) ? [] : (lesson ?? [])));
   }
 
+  /** The ids of the built-in scenarios that Learn lists. */
+  get ids(): readonly string[] {
+    return [...this.loaders.keys()];
+  }
+
   /** The id of the default scenario, which opens when there is no other run to show. */
   get firstId(): string {
-    const [first = ''] = this.loaders.keys();
-    return first;
+    return this.ids[0] ?? '';
   }
 
   /** The scenario with this id if it is already loaded; otherwise null. */
@@ -90,7 +94,7 @@ export class Scenarios {
   }
 
   /** Loads the scenarios with these ids, by default all built-in ones in order. A scenario that fails to load is left out. */
-  async loadAll(ids: readonly string[] = [...this.loaders.keys()]): Promise<readonly Scenario[]> {
+  async loadAll(ids: readonly string[] = this.ids): Promise<readonly Scenario[]> {
     const found = await Promise.all(ids.map((id) => this.find(id).catch(() => null)));
     return found.filter((scenario) => scenario !== null);
   }
