@@ -89,7 +89,7 @@ async function subjectOf(playable: Playable, context: Context): Promise<ExportSu
     return { kind: 'scenario', title, modelId, scenarioId: id };
   }
   const track = await replay(playable, context);
-  checkProblems(playable, track);
+  await checkProblems(playable, track);
   if ('run' in playable) {
     const { title, modelId } = playable.run;
     const text = writeRunFile(unstoredRun(playable.run));

@@ -74,7 +74,7 @@ async function runHash(
   context: Context,
 ): Promise<string> {
   const track = await replay(playable, context);
-  checkProblems(playable, track);
+  await checkProblems(playable, track);
   const last = track.frameCount - 1;
   const linked = 'link' in playable ? Math.min(playable.link.frame ?? 0, last) : 0;
   const frame = wanted === 'end' ? last : Number(wanted ?? linked);

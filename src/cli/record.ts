@@ -90,7 +90,7 @@ async function wholeOf(playable: Playable, taken: Set<string>, context: Context)
   if ('scenario' in playable) return { ...playable, subject: playable.scenario.id };
   const { source, link } = playable;
   if ('lesson' in playable && playable.isMarkdown)
-    checkProblems(playable, await replay(playable, context));
+    await checkProblems(playable, await replay(playable, context));
   if (link !== undefined && differs(await replay(playable, context), link)) {
     context.warn(`isrscope: ${links().differentResult}`);
   }

@@ -24,7 +24,7 @@ import { replayOf } from '#worker/lessons/review';
 import { differs } from '#worker/links/checksum';
 import { raisedValuesOf } from '#worker/runs/raised-values';
 import { debriefsJson, debriefsOf, debriefsText } from './run-debriefs';
-import { playablesOf, replay, type Playable } from './sources';
+import { builtIn, playablesOf, replay, type Playable } from './sources';
 import { EXIT, parseOptions, UsageError, type Context, type Subcommand } from './subcommand';
 
 export const subcommand: Subcommand = {
@@ -107,17 +107,17 @@ export async function printRun(
   }
   const isDifferent = 'link' in playable && differs(track, playable.link);
   const failures = [
-    ...failuresOf(playable, track),
+    ...(await failuresOf(playable, track)),
     ...(isDifferent ? [links().differentResult] : []),
   ];
   for (const failure of failures) context.warn(`isrscope: ${failure}`);
   return failures.length === 0;
 }
 
-function failuresOf(playable: Playable, track: TrackHandle): readonly string[] {
+async function failuresOf(playable: Playable, track: TrackHandle): Promise<readonly string[]> {
   if ('scenario' in playable) return failedExpectations(playable.scenario, track);
   if (!('lesson' in playable)) return [];
-  return fileProblems(playable, track, playable.label);
+  return await fileProblems(playable, track, playable.label, builtIn);
 }
 
 function eventLine(track: TrackHandle, { index, event, before, after }: Frame): string {

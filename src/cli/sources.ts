@@ -115,7 +115,7 @@ const PLAYABLES: Record<
   },
 };
 
-/** Only warns, because whole scenarios are replayed, and a video leaves out a step that does not exist. */
+/** Only warns, because the rest of the talk plays. */
 function warnAboutItems(
   items: readonly PlaylistItem[],
   playables: readonly Playable[],
@@ -140,9 +140,10 @@ function warnAboutItems(
     if (problem === null) continue;
     const error = locate(new InputError(`items[${index}].${problem.field}`, problem.reason), text);
     const where = error.position === null ? label : `${label}, line ${error.position.line}`;
-    context.warn(
-      `isrscope: ${where}: ${error.describeCause()}. The page cannot present the talk until this is fixed.`,
-    );
+    const consequence = isSlide(item)
+      ? 'The page cannot present the talk until this is fixed.'
+      : 'The talk leaves this step out.';
+    context.warn(`isrscope: ${where}: ${error.describeCause()}. ${consequence}`);
   }
 }
 

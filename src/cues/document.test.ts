@@ -154,3 +154,31 @@ test('what does not exist is named in plain words, and the rest plays', async ()
     expect.stringContaining('has no step “nowhere”'),
   ]);
 });
+
+test('a file’s problems name the line of each include and replay that cannot play', async () => {
+  const { simulator } = realSimulator(undefined, { scenarios });
+  const parts = [
+    block('include', 'leader-failovr'),
+    block('include', 'leader-failover', 'step: nowhere'),
+    block('include', 'leader-failover', 'from: elected', 'to: crash'),
+    block('replay', 'acks: 2'),
+    block('replay', 'log.segment.bytes: 2'),
+    block('include', 'leader-failover', 'step: try'),
+  ];
+  const text = LOSS + parts.map((part) => `## Part\n${part}`).join('');
+  const { problems } = await sendRequest(simulator, {
+    type: 'addLesson',
+    text,
+    name: 'f',
+    keep: true,
+  });
+  expect(problems).toEqual(
+    [
+      /line 11.*You may mean “leader-failover”/,
+      /line 15.*no step “nowhere”.*elected/,
+      /line 20.*comes later/,
+      /line 26.*“2” is not a value of acks/,
+      /line 30.*no setting “log.segment.bytes”/,
+    ].map((sentence) => expect.stringMatching(sentence)),
+  );
+});

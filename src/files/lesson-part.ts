@@ -5,6 +5,7 @@ import { readTryPosition } from '#input/try-position';
 import { commandNumberOfLabel, lessonStepsOf } from '#lessons/check';
 import { withUsedPictures } from '#lessons/document';
 import { without } from '#lessons/edit';
+import { indexOfStep } from '#lessons/find-step';
 import type { LessonStep, Question, Scenario } from '#lessons/scenario';
 import { choicesOf, shownBlocks } from '#lessons/slide';
 
@@ -74,10 +75,12 @@ export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
 function shownIn(lesson: Scenario, document: Scenario) {
   const steps = lessonStepsOf(lesson);
   const commandNumberOf = (given: string): CommandNumber | undefined =>
-    (
-      steps.find(({ step }) => step.label === given) ??
-      steps.find(({ step }) => (step.name ?? step.label).toLowerCase() === given.toLowerCase())
-    )?.commandNumber;
+    steps[
+      indexOfStep(
+        steps.map(({ step }) => step),
+        given,
+      )
+    ]?.commandNumber;
   const shown = {
     /** The labels and names by which includes refer to steps, in lower case. */
     named: new Set<string>(),

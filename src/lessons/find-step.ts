@@ -5,5 +5,7 @@ export function indexOfStep(
 ): number {
   const index = steps.findIndex((step) => step?.label === given);
   if (index !== -1) return index;
-  return steps.findIndex((step) => step?.name?.toLowerCase() === given.toLowerCase());
+  return steps.findIndex(
+    (step) => (step?.name ?? step?.label)?.toLowerCase() === given.toLowerCase(),
+  );
 }

@@ -230,7 +230,7 @@
   {#if windowKind === 'audience' && isWatching()}
     <ChunkOutlet chunk={servedLesson}>
       {#snippet children({ default: ServedLessonBanner })}
-        <ServedLessonBanner {router} {presentation} {started} {firstHash} />
+        <ServedLessonBanner {router} {started} {firstHash} />
       {/snippet}
     </ChunkOutlet>
   {/if}

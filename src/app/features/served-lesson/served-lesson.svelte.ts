@@ -14,7 +14,6 @@ import { sameStep } from './same-step';
 /** What the lesson needs of the shell. */
 export interface Shell {
   readonly router: { content: ContentRoute | null; redirect: ((hash: string) => string) | null };
-  readonly presentation: { readonly onreplaced: (() => void) | null };
   /** Resolves when the page has opened its first URL. */
   readonly started: Promise<void>;
   readonly firstHash: string;
@@ -137,7 +136,6 @@ export class ServedLesson {
     player.stop();
     const onshown = (): void => {
       if (prompts.current === 'question') prompts.turn(-1);
-      this.shell.presentation.onreplaced?.();
     };
     await session.open({ type: 'openScenario', scenarioId: newest.id, at }, { onshown });
     if (partition !== null) await session.openPartition(partition);
