@@ -35,7 +35,10 @@ const installation = {
   singleFileFolder: () => Promise.resolve(folder),
   ...withRecorder({
     record: async (args, resolveNames) => {
-      await resolveNames(optionsOf([...args]).scenarios);
+      const { scenarios, out, format } = optionsOf([...args]);
+      await resolveNames(scenarios);
+      // An export takes its video from a temporary folder.
+      if (out.startsWith(tmpdir())) writeFileSync(join(out, `video.${format}`), '');
       return 0;
     },
     exportDeck: () => Promise.resolve({ content: new Uint8Array(), warnings: [] }),
