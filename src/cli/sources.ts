@@ -21,6 +21,7 @@ import {
 import type { RunFile } from '#files/run-format';
 import { readShareCode, type Shared } from '#files/share-code';
 import { RENAMED_SCENARIOS, upgradeScenarioId } from '#migrations/renamed';
+import files from '#texts/files';
 import { toolFileKinds } from '#input/tool';
 import { isSlide, isStep, type PlaylistItem } from '#lessons/playlist';
 import type { Scenario } from '#lessons/scenario';
@@ -34,12 +35,17 @@ import { fileProblems, lessonIn } from '#worker/lessons/file-problems';
 import { replayLesson } from '#worker/lessons/replay-lesson';
 import type { LinkContent } from '#worker/links/write-link';
 import { unstoredRun } from '#worker/runs/run-file';
+import { Scenarios } from '#worker/scenarios/scenarios';
 import { scenarioRun } from '#worker/storage/run';
 import { STORED_IN_BROWSER, wrongLinkError } from './link-advice';
+import { PicturesBeside } from './pictures-beside';
 import { showingProgress } from './progress';
 import { CliError, codeOf, EXIT, type Context } from './subcommand';
 
 const SCENARIO_NAMES = [...scenarioLoaders.keys(), ...RENAMED_SCENARIOS.keys()];
+
+/** The scenarios that a document can include. */
+export const builtIn = new Scenarios(scenarioLoaders, () => null, figureLoaders);
 
 /** Something that can be replayed or recorded. `label` names its file in messages. */
 export type Playable =
@@ -66,7 +72,11 @@ const PLAYABLES: Record<
   (source: Source, label: string, context: Context) => Promise<readonly Playable[]>
 > = {
   run: (source, label) => Promise.resolve([{ run: readAs('run', source), source, label }]),
-  lesson: async (source, label) => [{ ...(await readLessonFile(source)), source, label }],
+  async lesson(source, label, context) {
+    const file = await readLessonFile(source);
+    if (file.notice !== null) context.warn(`isrscope: ${files().notice(label, file.notice)}`);
+    return [{ ...file, source, label }];
+  },
   async playlist(source, label, context) {
     const { items, lessons } = readAs('playlist', source);
     const ids = items.map((item) => (isSlide(item) ? null : item.scenarioId));
@@ -87,14 +97,12 @@ const PLAYABLES: Record<
         });
         continue;
       }
-      const scenario = await (scenarioLoaders.get(id) ?? figureLoaders.get(id))?.();
-      if (scenario === undefined) {
-        throw new InputError(
-          `items[${ids.indexOf(id)}].scenarioId`,
-          `there is no scenario “${id}”`,
-        );
-      }
-      playables.push({ scenario });
+      const scenario = await builtIn.find(id);
+      if (scenario !== null) playables.push({ scenario });
+    }
+    if (playables.length === 0) {
+      const at = ids.findIndex((id) => id !== null);
+      throw new InputError(`items[${at}].scenarioId`, `there is no scenario “${ids[at]}”`);
     }
     warnAboutItems(items, playables, { text: source.text, label }, context);
     return playables;
@@ -107,7 +115,7 @@ const PLAYABLES: Record<
   },
 };
 
-/** Only warns, because whole scenarios are replayed, and a video leaves out a step that does not exist. */
+/** Only warns, because the rest of the talk plays. */
 function warnAboutItems(
   items: readonly PlaylistItem[],
   playables: readonly Playable[],
@@ -132,9 +140,10 @@ function warnAboutItems(
     if (problem === null) continue;
     const error = locate(new InputError(`items[${index}].${problem.field}`, problem.reason), text);
     const where = error.position === null ? label : `${label}, line ${error.position.line}`;
-    context.warn(
-      `isrscope: ${where}: ${error.describeCause()}. The page cannot present the talk until this is fixed.`,
-    );
+    const consequence = isSlide(item)
+      ? 'The page cannot present the talk until this is fixed.'
+      : 'The talk leaves this step out.';
+    context.warn(`isrscope: ${where}: ${error.describeCause()}. ${consequence}`);
   }
 }
 
@@ -184,7 +193,11 @@ export async function inputOf(
     const input = isLink
       ? arg
       : await bytesOf(isFile ? createReadStream(arg) : context.stdin, label);
-    return { source: await identify(input, isFile ? basename(arg) : null), label };
+    const source = await identify(input, isFile ? basename(arg) : null);
+    // A file that only holds a link has no pictures of its own.
+    const hasFolder = isFile && source.route === null;
+    const text = hasFolder ? await new PicturesBeside(arg).appendTo(source.text) : source.text;
+    return { source: { ...source, text }, label };
   } catch (error) {
     throw fileError(error, { text: '', label });
   }
@@ -212,10 +225,10 @@ export async function replay(
 }
 
 /** Keeps a link or a video from being made of Markdown that disagrees with its run. Throws CliError. */
-export function checkProblems(playable: Playable, track: TrackHandle): void {
+export async function checkProblems(playable: Playable, track: TrackHandle): Promise<void> {
   if (!('lesson' in playable) || !playable.isMarkdown) return;
   const lesson = outgoingLesson(playable.lesson);
-  const problems = fileProblems({ ...playable, lesson }, track, playable.label);
+  const problems = await fileProblems({ ...playable, lesson }, track, playable.label, builtIn);
   if (problems.length > 0) throw new CliError(problems.join('\nisrscope: '), EXIT.failed);
 }
 

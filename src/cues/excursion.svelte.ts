@@ -1,17 +1,19 @@
 import { untrack } from 'svelte';
 import type { RunContext } from '#app/run/context';
+import type { Excursion } from '#app/run/prompts.svelte.ts';
+import t from '#texts/present';
 import type { StepInfo } from '#worker/protocol/index';
 import type { Cue } from './cue';
 import { Cursor } from './cursor.svelte';
 import { CuedDocument } from './document.svelte';
 import { Inset } from './inset.svelte';
-import { letterOf } from './stops';
+import { answerLine, letterOf } from './stops';
 
 /**
  * Shows a document's slides, replays and includes in the player and in an embed. The playhead rests at such a step while Next
  * goes through its cues.
  */
-export class Excursion {
+export class ExcursionPlayer implements Excursion {
   readonly inset: Inset;
   private document = $state.raw<CuedDocument | null>(null);
   private readonly cursor = new Cursor(() => this.document?.cues ?? []);
@@ -37,6 +39,22 @@ export class Excursion {
     if (cue.kind !== 'question') return cue.text ?? cue.name;
     const choices = cue.question.choices.map(({ label }, at) => `${letterOf(at)}: ${label}`);
     return `${cue.question.ask} ${choices.join(' · ')}`;
+  }
+
+  get lead(): string | undefined {
+    const { cue } = this;
+    if (this.inset.playing) return undefined;
+    if (cue?.kind === 'step' && cue.answers !== null) return answerLine(cue.answers);
+    if (cue?.kind === 'guess') return t().guessFirst;
+    return cue?.choice ? t().chosen(cue.choice.text) : undefined;
+  }
+
+  /** An author's conclusion need not say what the safer setting costs. */
+  get remarks(): readonly string[] | null {
+    const { cue } = this;
+    if (cue === undefined || cue.kind === 'slide' || this.inset.playing) return null;
+    if (cue.kind !== 'comparison' || !cue.isOutcome) return [];
+    return cue.info.verdict?.price.filter((price) => !cue.text.includes(price)) ?? [];
   }
 
   get problems(): readonly string[] {
@@ -75,7 +93,6 @@ export class Excursion {
     });
   };
 
-  /** Whether a press stays within the step. */
   hasMore(direction: -1 | 1): boolean {
     const { cue } = this;
     if (cue === undefined) return false;
@@ -85,7 +102,6 @@ export class Excursion {
     );
   }
 
-  /** Returns false if the press is the player's, because it leads to the neighbouring step. */
   turn(direction: -1 | 1): boolean {
     const { cue } = this;
     if (cue === undefined) return false;

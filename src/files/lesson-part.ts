@@ -5,12 +5,13 @@ import { readTryPosition } from '#input/try-position';
 import { commandNumberOfLabel, lessonStepsOf } from '#lessons/check';
 import { withUsedPictures } from '#lessons/document';
 import { without } from '#lessons/edit';
+import { indexOfStep } from '#lessons/find-step';
 import type { LessonStep, Question, Scenario } from '#lessons/scenario';
 import { choicesOf, shownBlocks } from '#lessons/slide';
 
-/** What the includes of `document` show of a lesson. Of a step that they fast-forward or retell, that is the headline. */
+/** What the includes of `document` show of a lesson. Of a step that they fast-forward, that is the headline, and of one that they retell, no words. */
 export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
-  const { named, last, played, questions, hasTryIt } = shownIn(lesson, document);
+  const { named, last, lastOmitted, played, questions, hasTryIt } = shownIn(lesson, document);
   // A label is often made from the step's heading.
   const labels = new Map<string, string>();
   for (const { commandNumber, step } of lessonStepsOf(lesson)) {
@@ -27,7 +28,7 @@ export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
     .some(({ step }) => step.subject?.topics?.includes('fetch'));
   const captionOf = (text: string, at: CommandNumber): string => {
     if (played.has(at)) return text;
-    if (at === 0 && !hasLeadIn) return '';
+    if (at > lastOmitted || (at === 0 && !hasLeadIn)) return '';
     // A caption also stays while the talk waits for the question, or plays the lead-in, that comes next.
     return (at === 0 ? played : questions).has(at + 1) ? text : firstSentence(text);
   };
@@ -74,14 +75,18 @@ export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
 function shownIn(lesson: Scenario, document: Scenario) {
   const steps = lessonStepsOf(lesson);
   const commandNumberOf = (given: string): CommandNumber | undefined =>
-    (
-      steps.find(({ step }) => step.label === given) ??
-      steps.find(({ step }) => (step.name ?? step.label).toLowerCase() === given.toLowerCase())
-    )?.commandNumber;
+    steps[
+      indexOfStep(
+        steps.map(({ step }) => step),
+        given,
+      )
+    ]?.commandNumber;
   const shown = {
     /** The labels and names by which includes refer to steps, in lower case. */
     named: new Set<string>(),
     last: 0,
+    /** The last step that comes before an include, and so may be fast-forwarded. */
+    lastOmitted: -1,
     /** The commands that play with their own captions, and those before which a question is asked. */
     played: new Set<CommandNumber>(),
     questions: new Set<CommandNumber>(),
@@ -108,6 +113,7 @@ function shownIn(lesson: Scenario, document: Scenario) {
       if (lesson.steps[at - 1]?.question) shown.questions.add(at);
     }
     shown.last = Math.max(shown.last, last);
+    shown.lastOmitted = Math.max(shown.lastOmitted, before);
     if (!isConsequence) seen = last;
   }
   return shown;

@@ -50,16 +50,6 @@ export interface Playlist {
   readonly items: readonly PlaylistItem[];
 }
 
-/** A presentation's position in a talk; `item` counts from 0. */
-export interface PlaylistPosition {
-  readonly playlist: Playlist;
-  readonly item: number;
-  /** The planned duration, if the talk is written for a time slot. */
-  readonly minutes?: number;
-  /** Whether the audience chose this consequence, so that the talk skips the others. */
-  readonly isChosen?: boolean;
-}
-
 /** Where a presentation of a talk begins. `talkId` names the talk as its URL does, and `item` counts from 0. */
 export interface TalkStart {
   readonly talkId: string;

@@ -11,7 +11,6 @@ export class PresentationMode {
   active = $state(false);
   /** Whether the view must wait, because what it begins with is still being loaded. */
   isLoading = $state(false);
-  onreplaced: (() => void) | null = null;
   private next: SavedPresentation | null = null;
 
   /** Presents a document from one of its steps, or else the open run. */

@@ -1,10 +1,22 @@
-import type { Excursion } from '#cues/excursion.svelte.ts';
 import type { ProbeValue } from '#lessons/scenario';
 import { leavesStage } from '#lessons/slide';
 import type { QuestionInfo, StepInfo } from '#worker/protocol/index';
 import type { Player } from './player.svelte';
 import type { Guess, Predictions } from './predictions.svelte';
 import type { Session } from './session.svelte';
+
+/** The cues of the step that covers the stage, which `cues/excursion.svelte.ts` plays. */
+export interface Excursion {
+  readonly caption: string;
+  /** What stands above the caption, such as the answer to a question. */
+  readonly lead: string | undefined;
+  /** Sentences that follow the caption; null while the cue plays, and on a slide. */
+  readonly remarks: readonly string[] | null;
+  /** Whether a press stays within the step. */
+  hasMore(direction: -1 | 1): boolean;
+  /** Returns false if the press is the player's, because it leads to the neighbouring step. */
+  turn(direction: -1 | 1): boolean;
+}
 
 type Prompt = 'question' | 'guess';
 

@@ -1,7 +1,12 @@
+<script lang="ts" module>
+  import { Chunk } from '../ui/chunk.svelte';
+
+  const layer = new Chunk(() => import('#cues/ExcursionLayer.svelte'));
+</script>
+
 <script lang="ts">
   import { leavesStage } from '#lessons/slide';
   import { getRunContext } from '../run/context';
-  import { excursionChunk } from '../run/excursion-chunk';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
 
   /** Lays a document's slides, replays and includes over the stage, which is its parent. */
@@ -10,7 +15,7 @@
 </script>
 
 {#if isNeeded}
-  <ChunkOutlet chunk={excursionChunk}>
-    {#snippet children({ ExcursionLayer })}<ExcursionLayer />{/snippet}
+  <ChunkOutlet chunk={layer}>
+    {#snippet children({ default: ExcursionLayer })}<ExcursionLayer />{/snippet}
   </ChunkOutlet>
 {/if}

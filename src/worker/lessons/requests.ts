@@ -94,14 +94,14 @@ export async function addLesson(
     isServed = false,
     isTalk = false,
   }: Source & { keep: boolean; isServed?: boolean; isTalk?: boolean },
-): Promise<LessonId & { readonly problems: readonly string[] }> {
+): Promise<LessonId & { readonly problems: readonly string[]; readonly notice: string | null }> {
   const label = name ?? t().theLesson;
   let file: LessonFile | undefined;
   try {
     file = await readLessonFile({ text, name });
     const track = await replayLesson(file.lesson);
     const lesson = asUserLesson(lessonIn(file, track), 'lesson');
-    const problems = fileProblems(file, track, label);
+    const problems = await fileProblems(file, track, label, context.scenarios);
     await checkVariations(lesson);
     const content = writeLesson(lesson);
     const store = context.scenarios.lessonStore;
@@ -117,7 +117,8 @@ export async function addLesson(
     const id = same?.id ?? (keep ? await freeId(context) : prefix + contentHash(content));
     if (same === undefined) await store.write(id, writeLesson({ ...lesson, id }));
     if (!keep) await tidyGuests(context, id);
-    return { type: 'lessonId', id, problems };
+    const notice = file.notice === null ? null : files().notice(label, file.notice);
+    return { type: 'lessonId', id, problems, notice };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const problem = file?.locate(error) ?? locate(error, text);

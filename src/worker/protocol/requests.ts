@@ -153,7 +153,7 @@ export interface SimulatorRequests {
   /**
    * Opens a scenario's own run. `at` is a frame, a step label, a position of the scenario's Try it, or null for the opening
    * step. `scenarioId` can also be a share code, which carries a lesson or a run. With `keepsPlace`, the playhead stays where
-   * the user left it.
+   * the user left it, and the run that was open last stays the same.
    */
   openScenario: Call<
     { scenarioId: string; at: FrameIndex | string | null; keepsPlace?: boolean },
@@ -269,7 +269,7 @@ export interface SimulatorRequests {
   ownLessons: Call<unknown, OwnLessons>;
   addLesson: Call<
     { text: string; name: string | null; keep: boolean; isServed?: boolean; isTalk?: boolean },
-    LessonId & { readonly problems: readonly string[] }
+    LessonId & { readonly problems: readonly string[]; readonly notice: string | null }
   >;
   removeServedLessons: Call<{ kept: readonly string[] }, Done>;
   lessonFromOpenRun: Call<OfRun, LessonId>;

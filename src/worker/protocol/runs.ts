@@ -314,7 +314,7 @@ export interface StepInfo extends StepParts {
 }
 
 /** What an author has added to a step. Only a scenario's own run has these, and no branch. */
-export interface StepParts {
+interface StepParts {
   readonly notes?: string;
   readonly blocks?: readonly ShownBlock[];
   readonly slide?: SlideKind;

@@ -5,22 +5,23 @@
   import type { RunInfo } from '#worker/protocol/index';
   import { StepCode } from '../../drawing';
   import { getRunContext } from '../../run/context';
-  import { excursionChunk } from '../../run/excursion-chunk';
-  import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
+  import Blocks from '../../ui/Blocks.svelte';
   import NamedMetrics from '../metrics/NamedMetrics.svelte';
   import Told from './Told.svelte';
 
   /** What the stage shows, as a headline and its reason. While a step plays, only its name. */
   const { run }: { run: RunInfo } = $props();
   const { caption, player, story, prompts } = getRunContext();
-  const code = $derived(caption.isAhead ? undefined : caption.step?.code);
-  const blocks = $derived(caption.isAhead ? undefined : caption.step?.blocks);
+  const { excursion, covering } = $derived(prompts);
+  const step = $derived(caption.isAhead ? null : caption.step);
 </script>
 
-{#if prompts.isCovered}
-  {#if prompts.excursion !== null && excursionChunk.module !== null}
-    <excursionChunk.module.CueCaption excursion={prompts.excursion} />
-  {/if}
+{#if covering !== undefined}
+  <div class="stack" data-testid="caption-text">
+    <Told text={excursion?.caption ?? covering.name} lead={excursion?.lead} />
+    {#each excursion?.remarks ?? [] as remark (remark)}<p class="muted">{remark}</p>{/each}
+  </div>
+  {#if excursion?.remarks && covering.blocks}<Blocks blocks={covering.blocks} />{/if}
 {:else}
   <div
     class={{ ahead: caption.isAhead }}
@@ -33,12 +34,8 @@
       reason={caption.eventSentence && t().soFar(caption.eventSentence)}
     />
   </div>
-  {#if code !== undefined}<StepCode {...code} />{/if}
-  {#if blocks !== undefined}
-    <ChunkOutlet chunk={excursionChunk}>
-      {#snippet children({ Blocks })}<Blocks {blocks} />{/snippet}
-    </ChunkOutlet>
-  {/if}
+  {#if step?.code}<StepCode {...step.code} />{/if}
+  {#if step?.blocks}<Blocks blocks={step.blocks} />{/if}
   <NamedMetrics />
 {/if}
 {#if story.awaited !== null}
