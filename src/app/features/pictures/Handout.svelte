@@ -16,7 +16,7 @@
   /** A document for printing: its slides as sections, and its other cues as figures. Speaker notes stay out. */
   const { subject }: { subject: CueSubject } = $props();
   const { simulator } = getRunContext();
-  /** Figures that are drawn at once. A longer document continues on request. */
+  /** Figures of a user's run that are drawn at once. A longer run continues on request. */
   const BATCH = 60;
 
   let document = $state.raw<CuedDocument>();
@@ -33,7 +33,7 @@
     isLoading = true;
     try {
       document = await opening;
-      const last = (parts.at(-1)?.number ?? 0) + BATCH;
+      const last = (parts.at(-1)?.number ?? 0) + (isOwn(document.run) ? BATCH : Infinity);
       while ((parts.at(-1)?.number ?? 0) < last) {
         const part = isLeft ? null : await nextPart(document, parts);
         if (part === null) break;
