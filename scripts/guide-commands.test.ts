@@ -38,7 +38,7 @@ const installation = {
       const { scenarios, out, format } = optionsOf([...args]);
       await resolveNames(scenarios);
       // An export takes its video from a temporary folder.
-      if (out.startsWith(tmpdir())) writeFileSync(join(out, `video.${format}`), '');
+      if (out.includes('isrscope-export-')) writeFileSync(join(out, `video.${format}`), '');
       return 0;
     },
     exportDeck: () => Promise.resolve({ content: new Uint8Array(), warnings: [] }),

@@ -52,7 +52,7 @@ test.each([...DOCUMENTS.keys()])(
       const shots = timed(video, lengthMs);
       expect(videoMs(shots)).toBeCloseTo(Math.max(leastMs, lengthMs));
       expect(missedLength(shots, lengthMs)).toBe(
-        lengthMs === 1 ? Math.ceil(leastMs / 1_000) : null,
+        lengthMs === 1 ? Math.round(leastMs / 1_000) : null,
       );
       expect(cuesOf(shots).map(({ text }) => text)).toEqual(usual.map(({ text }) => text));
       for (const { text, fromMs, toMs } of cuesOf(shots))

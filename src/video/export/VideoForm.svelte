@@ -181,9 +181,9 @@
     {#if script.isSweep}{t().sweepNote}{/if}
     {#if choices.format !== 'gif'}{t().captionFilesNote}{/if}
   </p>
+  {#if plan.missed}<p class="card callout" role="status">{plan.missed}</p>{/if}
   <p class={['sum', { error: problem !== null }]} aria-live="polite" data-testid="export-plan">
     {#if problem === null}
-      {plan.missed}
       {t().estimate(lengthText(plan.ms), bytesText(plan.bytes))}
     {:else}
       {problem}

@@ -36,7 +36,7 @@ test('a target length replaces the speed, and one that cannot be met names the n
     missed: '',
   });
   const { ms, missed, problem } = planOf(SCRIPT, WHOLE, USUAL, 5);
-  expect(missed).toMatch(new RegExp(`5 s cannot be met.* ${Math.ceil(ms / 1_000)} s`));
+  expect(missed).toMatch(new RegExp(`5 s cannot be met.* ${Math.round(ms / 1_000)} s`));
   expect(problem).toBeNull();
 });
 

@@ -110,8 +110,8 @@ export function withLength(shots: readonly Shot[], ms: Ms): readonly Shot[] {
   );
 }
 
-/** Null if a video has its target length; else its own, in whole seconds that can be asked for. */
+/** Null if a video has its target length; else its own, in whole seconds. */
 export function missedLength(shots: readonly Shot[], targetMs: Ms | undefined): number | null {
   const ms = videoMs(shots);
-  return Math.abs(ms - (targetMs ?? ms)) <= TOLERANCE_MS ? null : Math.ceil(ms / 1_000);
+  return Math.abs(ms - (targetMs ?? ms)) <= TOLERANCE_MS ? null : Math.round(ms / 1_000);
 }

@@ -37,7 +37,7 @@
     min-width: 0;
   }
   @media print {
-    :global(main:has(> article)) > :global(h1),
+    :global(main:has(article) h1),
     label,
     button {
       display: none;
