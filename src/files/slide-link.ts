@@ -30,7 +30,7 @@ export function slideUrl(link: string | undefined, pageUrl: string): string | nu
 }
 
 /** A slide as an export has it: with a link that others can open, or else without one. `siteUrl` is null if the site has no public URL. */
-export function withPublicLink<Slide extends { readonly link?: string }>(
+function withPublicLink<Slide extends { readonly link?: string }>(
   { link, ...slide }: Slide,
   siteUrl: string | null,
 ): Omit<Slide, 'link'> & { readonly link?: string } {

@@ -105,7 +105,9 @@ function runsOf({ paragraphs, list, link, size }: Text): PptxGenJS.TextProps[] {
         ...(item &&
           at === 0 && {
             indentLevel: item.depth,
-            bullet: item.number ? { indent, type: 'number', startAt: item.number } : { indent },
+            bullet: item.number
+              ? { indent, type: 'number', numberStartAt: item.number }
+              : { indent },
           }),
       },
     })),
