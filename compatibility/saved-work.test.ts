@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { Browser } from '#app/features/all-work/testing/browser';
 import { transact } from '#app/ui/saved-work/database';
 import type { SavedWork } from '#app/ui/saved-work/store.svelte.ts';
@@ -6,7 +6,6 @@ import { abortWritesOf, profileWith } from '#app/ui/saved-work/testing/tabs';
 import { shortHash } from '#core/short-hash';
 import { writeWork } from '#files/work-format';
 import { entryOf } from '#files/work-merge';
-import { readPresentation } from '#present/saved-presentation';
 import { RELEASE_0_5, RELEASES, restoreDatabases } from './release';
 
 const STAYS_IN_LOCAL_STORAGE =
@@ -127,16 +126,5 @@ describe('work under a scenario’s former id', () => {
     await browser.open(file);
     expect(await browser.stored()).toMatchObject(recordsOf(TODAY));
     expect((await browser.open(file)).records.filter(({ added }) => added > 0)).toEqual([]);
-  });
-
-  test('resumes in a presentation', async () => {
-    profileWith();
-    const presenting = (scenarioId: string) => ({
-      id: '1',
-      latest: null,
-      opening: { playlist: { title: FORMER, items: [{ modelId: 'kafka', scenarioId }] } },
-    });
-    vi.stubGlobal('sessionStorage', { getItem: () => JSON.stringify(presenting(FORMER)) });
-    expect(await readPresentation()).toEqual(presenting(TODAY));
   });
 });

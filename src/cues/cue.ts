@@ -57,6 +57,8 @@ export interface StepCue extends Way {
   readonly text: string | null;
   /** Set if `text` is the document's, and not that of the included `run`. */
   readonly isRetold?: true;
+  /** For an included step, what tells the audience why the run has changed; absent if nothing needs to. */
+  readonly origin?: string;
   readonly blocks: readonly ShownBlock[];
   readonly answers: QuestionInfo | null;
 }

@@ -42,6 +42,9 @@ test('the example has its slides, steps, replay and included steps in the order 
     'Ask who has ever lost a broker in production.',
     'This is the moment that matters. Let it sink in.',
   ]);
+  expect(document.cues.at(-3)).toMatchObject({
+    origin: 'When the old leader returns (in another cluster)',
+  });
   expect(document.problems).toEqual([]);
 });
 
@@ -51,7 +54,10 @@ test('a replay hurries to the first difference, and ends on the harm and its pri
   const moves = await movesOf(document.session, defined(difference));
   expect(moves.at(-1)).toMatchObject({ frame: difference?.frame, pace: 'fast-forward' });
   expect(moves.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(3_001);
-  expect(outcome).toMatchObject({ from: difference?.frame, text: /^The shop never hears/ });
+  expect(outcome).toMatchObject({
+    from: difference?.frame,
+    text: expect.stringMatching(/^The shop never hears/),
+  });
   expect(
     outcome?.info.sides.map(({ name, harms }) => [name, ...harms.map(({ text }) => text)]),
   ).toEqual([

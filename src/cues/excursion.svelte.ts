@@ -46,7 +46,8 @@ export class ExcursionPlayer implements Excursion {
     if (this.inset.playing) return undefined;
     if (cue?.kind === 'step' && cue.answers !== null) return answerLine(cue.answers);
     if (cue?.kind === 'guess') return t().guessFirst;
-    return cue?.choice ? t().chosen(cue.choice.text) : undefined;
+    if (cue?.choice) return t().chosen(cue.choice.text);
+    return cue?.kind === 'step' ? cue.origin : undefined;
   }
 
   /** An author's conclusion need not say what the safer setting costs. */

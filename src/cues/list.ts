@@ -3,12 +3,19 @@ import { withUnitsJoined } from '#app/drawing/layout';
 import type { FrameIndex } from '#core/ids';
 import { firstSentence } from '#i18n/words';
 import { readTryPosition, TRY_LABEL } from '#input/try-position';
-import { choicesOf, textSlide, type Slide } from '#lessons/slide';
+import { choicesOf, leavesStage, textSlide, type Slide } from '#lessons/slide';
 import t from '#texts/present';
 import type { RunInfo, StepInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
 import { comparisonCues, replayCues, type Compared } from './comparison-cues';
-import { isOfRun, type Cue, type CueContent, type CuePlace, type RunCue } from './cue';
+import {
+  isOfRun,
+  type Cue,
+  type CueContent,
+  type CuePlace,
+  type RunCue,
+  type StepCue,
+} from './cue';
 import { includedCues } from './included-cues';
 import { cueOfStop } from './run-cues';
 import { stopsOf } from './stops';
@@ -55,8 +62,9 @@ export function cuesOf(run: RunInfo, parts: Parts): CueList {
     if (position !== null) return casesOf(scenarioId, position);
     const isConsequence = list.awaitsConsequence;
     const cues = includedCues(step, other, { seen: seen.get(scenarioId), isConsequence });
-    if (typeof cues !== 'string' && !isConsequence) seen.set(scenarioId, cues.at(-1)?.frame ?? 0);
-    return cues;
+    if (typeof cues === 'string') return cues;
+    if (!isConsequence) seen.set(scenarioId, cues.at(-1)?.frame ?? 0);
+    return cues.map((cue) => (cue.kind === 'step' ? withOrigin(cue, step, run) : cue));
   }
 
   function casesOf(scenarioId: string, position: string): readonly CueContent[] | string {
@@ -117,6 +125,15 @@ export function cuesOfComparison(compared: Compared): CueList {
   for (const cue of comparisonCues(compared))
     list.add({ label: String(cue.frame), frame: cue.frame }, [cue]);
   return { cues: list.cues, problems: [] };
+}
+
+/** An audience that has seen the document's own cluster would take included steps for its sequel. */
+function withOrigin(cue: StepCue, step: StepInfo, own: RunInfo): StepCue {
+  const isNamed = ![step.label, cue.name].includes(step.name);
+  const heading = isNamed ? step.name : '';
+  const hasOwnCluster = own.steps.slice(1).some((each) => !leavesStage(each));
+  const origin = hasOwnCluster ? t().inAnotherRun(heading || cue.run.title) : heading;
+  return origin === '' ? cue : { ...cue, origin };
 }
 
 function closingSlideOf(run: RunInfo): Slide | null {

@@ -79,6 +79,7 @@
     const choice = navigation.cue?.choice;
     if (answered === null && choice) return t().chosen(choice.text);
     if (answered !== null) return answerLine(answered);
+    if (navigation.cue?.kind === 'step' && navigation.cue.origin) return navigation.cue.origin;
     // The audience must not take a run that was made from logs for what happened.
     const origin = reproducedRuns.get(session.run?.runId)?.label();
     if (notes !== null || caption.step === null) return origin ?? null;

@@ -1,4 +1,4 @@
-import { minBy } from 'es-toolkit';
+import { isEqual, minBy } from 'es-toolkit';
 import { untrack } from 'svelte';
 import type { RunContext } from '#app/run/context';
 import { JUST_STARTED } from '#app/run/pacing';
@@ -6,16 +6,16 @@ import { clamp } from '#app/ui/layout/geometry';
 import type { Toast } from '#app/ui/toast.svelte.ts';
 import { isOfRun, isVote, type Cue, type TryCue } from '#cues/cue';
 import { Cursor } from '#cues/cursor.svelte.ts';
-import { CuedDocument, type CueSubject } from '#cues/document.svelte.ts';
+import type { CuedDocument, CueSubject } from '#cues/document.svelte.ts';
 import { Inset } from '#cues/inset.svelte.ts';
 import { Movement } from '#cues/movement.svelte.ts';
-import type { Language } from '#i18n/languages';
 import { chosen } from '#i18n/texts';
 import { paragraph } from '#i18n/words';
 import t from '#texts/present';
 import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
 import { tryItOf } from '#worker/protocol/run-kind';
 import { agendaOf, type AgendaStep } from './agenda';
+import { Presented } from './presented.svelte';
 import type { DocumentStart } from './saved-presentation';
 import { stretchOf, type Stretch } from './stretch';
 import { Turns } from './turns.svelte';
@@ -24,28 +24,18 @@ import type { PresentationState } from './window-messages';
 type Context = Pick<RunContext, 'simulator' | 'session' | 'player' | 'discovery'>;
 type NavigatorState = Pick<PresentationState, 'subject' | 'cursor' | 'asked'>;
 
-interface Presented {
-  readonly subject: CueSubject;
-  readonly document: CuedDocument;
-  /** The interface's language when the document was opened. */
-  readonly language: Language;
-}
-
 /** Puts the cue at a presentation's cursor on screen. A step plays on the page's own stage, which any other cue covers. */
 export class PresentationNavigator {
   readonly turns = new Turns();
   readonly movement: Movement;
   /** The slide or the comparison that covers the stage. It stays until the run behind it is on screen. */
   readonly inset: Inset;
-  private presented = $state.raw<Presented | null>(null);
-  /** The talk stays open while a what-if is presented. */
-  private parked: Presented | null = null;
+  private readonly presented: Presented;
   private asked = $state.raw<readonly string[]>([]);
   /** The run whose document was loaded last. If that failed, it is not tried again. */
   private adopted: RunInfo | null = null;
-  private hasEnded = false;
 
-  readonly document: CuedDocument | undefined = $derived(this.presented?.document);
+  readonly document: CuedDocument | undefined = $derived.by(() => this.presented.current?.document);
   readonly cues: readonly Cue[] = $derived(this.document?.cues ?? []);
   readonly cursor = new Cursor(() => this.cues);
   readonly cue: Cue | undefined = $derived(this.cursor.cue);
@@ -98,6 +88,7 @@ export class PresentationNavigator {
   ) {
     this.movement = new Movement(context, () => this.stretch.cues);
     this.inset = new Inset(context);
+    this.presented = new Presented(context, toast);
   }
 
   /** Identifies the decision, question or Try it that waits for the audience; null if none does. */
@@ -122,9 +113,8 @@ export class PresentationNavigator {
   }
 
   end(): void {
-    this.hasEnded = true;
     this.inset.clear();
-    for (const each of [this.presented, this.parked]) void each?.document.close();
+    this.presented.end();
   }
 
   /** One cue on or back, at once: the frames may still be on their way when the next press comes. */
@@ -188,7 +178,7 @@ export class PresentationNavigator {
       return;
     }
     const isOwnRun = run.runId === document.run?.runId;
-    if (this.presented?.language !== chosen().language) {
+    if (this.presented.current?.language !== chosen().language) {
       void this.turns.hold(() => this.translate());
       return;
     }
@@ -213,20 +203,21 @@ export class PresentationNavigator {
 
   /** What the other window has to know of this; null while there is no document. */
   state(): NavigatorState | null {
-    const { presented, asked } = this;
-    return presented && { subject: presented.subject, cursor: this.cursor.state, asked };
+    const { current } = this.presented;
+    return current && { subject: current.subject, cursor: this.cursor.state, asked: this.asked };
   }
 
   /** Loads the other window's document. The returned function then takes over its cursor, once its run is on screen. */
   async follow(state: NavigatorState, { plays }: { plays: boolean }): Promise<() => void> {
     const { subject, cursor, asked } = state;
-    const isOpen = JSON.stringify(subject) === JSON.stringify(this.presented?.subject);
-    const document = isOpen ? this.document : await this.documentOf(subject);
+    const isOpen = isEqual(subject, this.presented.current?.subject);
+    const loaded = isOpen ? this.presented.current : await this.presented.load(subject);
+    const document = loaded?.document;
     if (document?.cues.some(({ key }) => key === cursor.key) === false)
       await this.context.session.busyWith(() => document.loadAllCases());
     return () => {
       const isNew = !isOpen || cursor.key !== this.cursor.state.key;
-      if (document !== undefined && !isOpen) this.present(subject, document);
+      if (loaded !== null && !isOpen) this.presented.show(loaded);
       this.asked = asked;
       this.cursor.state = cursor;
       if (isNew) this.cover({ plays });
@@ -342,10 +333,10 @@ export class PresentationNavigator {
 
   /** A ready-made talk is another document in each language, with the same cues. */
   private async translate(): Promise<void> {
-    const { presented } = this;
-    if (presented === null) return;
-    if (await this.load(presented.subject)) this.cover({ plays: false });
-    else this.presented = { ...presented, language: chosen().language };
+    const { current } = this.presented;
+    if (current === null) return;
+    if (await this.load(current.subject)) this.cover({ plays: false });
+    else this.presented.show({ ...current, language: chosen().language });
   }
 
   private async adoptOpenRun(): Promise<void> {
@@ -366,34 +357,12 @@ export class PresentationNavigator {
   }
 
   private async load(subject: CueSubject): Promise<boolean> {
-    const document = await this.documentOf(subject);
-    if (document === undefined) return false;
-    this.present(subject, document);
-    if (document.problems.length > 0) this.toast.show(paragraph(document.problems));
+    const loaded = await this.presented.load(subject);
+    if (loaded === null) return false;
+    this.presented.show(loaded);
+    const { problems } = loaded.document;
+    if (problems.length > 0) this.toast.show(paragraph(problems));
     return true;
-  }
-
-  private async documentOf(subject: CueSubject): Promise<CuedDocument | undefined> {
-    const { simulator, session } = this.context;
-    if (JSON.stringify(subject) === JSON.stringify(this.parked?.subject))
-      return this.parked?.document;
-    let document: CuedDocument | undefined;
-    const isOpen = await session.busyWith(async () => {
-      document = await CuedDocument.open(simulator, subject);
-    });
-    if (!isOpen) this.toast.show(session.failure?.reason ?? t().openFailed);
-    if (this.hasEnded) await document?.close();
-    return this.hasEnded ? undefined : document;
-  }
-
-  private present(subject: CueSubject, document: CuedDocument): void {
-    const language = document === this.parked?.document ? this.parked.language : chosen().language;
-    const next = { subject, document, language };
-    const earlier = [this.parked, this.presented].filter((each) => each !== null);
-    this.parked = next.document.run?.kind === 'whatIf' ? (earlier[0] ?? null) : null;
-    this.presented = next;
-    for (const each of earlier)
-      if (each.document !== document && each !== this.parked) void each.document.close();
   }
 
   private markAsked(run: RunInfo, question: QuestionInfo): void {

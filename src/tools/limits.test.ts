@@ -172,9 +172,7 @@ describe('a lesson or a playlist is read at a limit, but not past it', () => {
   ] as const)('%s: characters, not bytes', (kind, limit, fields) => {
     const room = limit - JSON.stringify({ ...fields, $schema: '' }).length;
     expect(() => read(kind, { ...fields, $schema: '课'.repeat(room) })).not.toThrow();
-    expect(() => read(kind, { ...fields, $schema: word(room + 1) })).toThrow(
-      kind === 'playlist' ? '8 MiB' : '1 MiB',
-    );
+    expect(() => read(kind, { ...fields, $schema: word(room + 1) })).toThrow('8 MiB');
   });
 });
 

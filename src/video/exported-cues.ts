@@ -74,7 +74,7 @@ export function captionOf(cue: Cue, summary: string): Caption {
     return textCaption(cue.text, cue.kind === 'guess' ? present().guessFirst : chosen);
   const { run, frame, answers, text } = cue;
   const name = isLesson(run) ? run.steps.find((step) => step.frame === frame)?.name : undefined;
-  if (answers === null) return textCaption(text ?? name ?? summary, chosen);
+  if (answers === null) return textCaption(text ?? name ?? summary, chosen || (cue.origin ?? ''));
   // A question that no step answers has its right choice as the caption.
   const [told, letter] = [text ?? name, letterOf(answers.right)];
   if (told !== undefined) return { ...textCaption(told, answerLine(answers)), letter };

@@ -70,7 +70,7 @@ async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
     const motion = movesOf(reached.slice((legs[at - 1]?.frame ?? from) - from, leg.frame - from));
     return videoMs(motion) > leg.mostMs ? scaled(motion, leg.mostMs) : motion;
   });
-  const heading = run === own ? '' : headingOf(cue, own);
+  const heading = (cue.kind === 'step' ? cue.origin : undefined) ?? '';
   const preludes = legs.slice(0, -1).map(({ frame: end, leastMs }, at): Prelude => {
     const name = heading || (run.steps.find((step) => step.frame === end)?.name ?? '');
     return { words: textCaption(name, t().fastForwarding), motion: motions[at] ?? [], leastMs };
@@ -86,7 +86,7 @@ async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
   return {
     from,
     frame,
-    words: words.kind === 'text' ? { ...words, lead: words.lead || heading } : words,
+    words,
     preludes,
     motion: motions.at(-1) ?? [],
     events,
@@ -97,12 +97,6 @@ async function played(cue: RunCue, previous: Cue | undefined, survey: Survey) {
       isOfRun(previous) && previous.run === run && previous.frame === from && legs.length === 1,
     ...(cue.kind === 'step' && step === undefined && { lineLabel: `frame ${frame}` }),
   };
-}
-
-/** The heading of the step that includes a cue, which tells viewers why the run changes. A question has none, because it could give the answer away. */
-function headingOf(cue: RunCue, own: RunInfo | null): string {
-  const name = own?.steps.find(({ label }) => label === cue.label)?.name ?? cue.label;
-  return cue.kind !== 'step' || name === cue.label || name === cue.name ? '' : name;
 }
 
 export function headlineOf(frame: FrameSentence | undefined): string {

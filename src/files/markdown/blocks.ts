@@ -172,7 +172,7 @@ function itemsOf({ items, ordered, start }: Tokens.List, depth: number): readonl
   return items.flatMap(({ tokens, task, checked }, at) => {
     const own = tokens as MarkedToken[];
     const texts = own.flatMap((token) => ('text' in token ? token.text : []));
-    const box = task ? (checked ? '☑ ' : '☐ ') : '';
+    const box = task ? (checked ? '✓ ' : '○ ') : '';
     const text = box + texts.join('\n').replace(/^\[[ xX]\] /, '');
     const below = Math.min(depth + 1, LIST_DEPTH_MAX);
     return [
