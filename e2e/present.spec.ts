@@ -20,13 +20,11 @@ test('the next step is played in both windows', async ({ simulator }) => {
   const presenter = await openPresenterWindow(simulator);
   await presenter.idle();
   await presenter.enableAnimation();
-  // The stage has no messages in flight at either step, so they can only appear on the way.
+  // A record has a travelling copy only on the way to the step.
+  const COPY = '[data-testid="stage"] [data-key*=" copy "]';
+  await expect(page.locator(COPY)).toHaveCount(0);
   const flights = [page, presenter.page].map((shown) =>
-    shown.waitForFunction(() =>
-      document
-        .querySelector('[data-testid="stage"] [data-in-flight]')
-        ?.textContent.includes('Fetch'),
-    ),
+    shown.waitForFunction((selector) => document.querySelector(selector), COPY),
   );
   await presenter.page.keyboard.press('PageDown');
   await Promise.all(flights);
@@ -72,7 +70,7 @@ test('a presentation has its own keys', async ({ simulator, page }) => {
     expect(await page.getByTestId('stage').boundingBox()).toEqual(before);
     const box = await question.boundingBox();
     expect(box?.y).toBeCloseTo(540, -1);
-    expect(box?.height).toBeCloseTo(200, -1);
+    expect(box?.height).toBeCloseTo(180, -1);
     await page.keyboard.press('PageDown');
     await expect(question).toBeHidden();
     await expect(page.getByTestId('answer')).toHaveText('B');

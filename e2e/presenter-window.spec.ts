@@ -39,7 +39,7 @@ test('a presenter window that stayed open uses the language of the next presenta
   const presenter = await openPresenterWindow(simulator);
   await page.keyboard.press('p');
   await simulator.more(/中文/);
-  await simulator.open('#/kafka/slow-follower/cut');
+  await simulator.open('#/kafka/leader-failover/healthy');
   await page.keyboard.press('p');
   await expect(presenter.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[一-鿿]/);
@@ -51,7 +51,7 @@ test('a presenter window that stayed open uses the language of the next presenta
   await presenter.press('PageDown');
   await expect(audienceCaption(page)).not.toHaveText(here);
   await simulator.idle();
-  expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/slow-follower\//);
+  expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/leader-failover\//);
 });
 
 test('the presenter window names the step and previews the next caption', async ({

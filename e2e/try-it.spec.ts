@@ -29,7 +29,7 @@ test('both windows of a presentation follow its slider', async ({ simulator, pag
   await presenter.getByTestId('try-it').getByRole('slider').press('End');
   await expect(page.getByTestId('try-result')).toHaveText('10.1 s');
   await page.getByTestId('try-it').getByRole('slider').press('Home');
-  await expect(presenter.getByTestId('try-result')).toHaveText('1 s');
+  await expect(presenter.getByTestId('try-it').getByTestId('try-result')).toHaveText('1 s');
 });
 
 for (const size of [

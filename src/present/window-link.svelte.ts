@@ -66,7 +66,7 @@ export class WindowLink {
   private readonly timers: ReturnType<typeof setInterval>[];
   private lastSent = '';
   /** States of the other window that are being followed. */
-  private taking = 0;
+  private taking = $state(0);
   /** Whether a person has acted in this window since it last followed. */
   private hasActed = false;
   private hasEnded = false;
