@@ -163,6 +163,10 @@
       grid-template: 'picture' minmax(260px, 1fr) 'timeline' auto 'side' var(--entry-height) / 100%;
       overflow-y: auto;
     }
+    /* MiniKafka's calls share the entry with the caption. */
+    main:has(:global(.calls)) {
+      --entry-height: clamp(240px, 100dvh - 492px, 268px);
+    }
     .side {
       border-left: 0;
     }
