@@ -96,5 +96,8 @@ async function playlistHash(source: Source, sending: Sending): Promise<string> {
 }
 
 function tooLarge(): CliError {
-  return new CliError('This file is too large for a link. Send the file itself.', EXIT.failed);
+  return new CliError(
+    'This file is too large for a link. Send the HTML file that “isrscope export --out page.html” makes of it.',
+    EXIT.failed,
+  );
 }

@@ -103,6 +103,20 @@ test('a run that is too large for a link is offered as a file', async () => {
   });
 });
 
+test('a lesson that is too large for a link is offered as an HTML file, without its notes', async () => {
+  const steps = Array.from({ length: 60 }, (_, step) => {
+    const words = Array.from({ length: 80 }, (_word, at) => Math.sin(step * 80 + at).toString(36));
+    return `## Step ${step}\n\n${words.join(' ')}\n\n<!-- Only for me. -->\n`;
+  });
+  await open('#/library');
+  await upload(field('Open a file'), 'large.md', `# Large\n\n${steps.join('\n')}`);
+  await find('stage');
+  await click(button('Share'));
+  await expectText('message', 'too large for a link');
+  await click(button('Save as a file', 'message'));
+  expect(await field(/notes/)).toHaveProperty('checked', false);
+});
+
 test('links open with the punctuation after them, when followed, dropped or embedded', async () => {
   const step = '#/kafka/watermark-goes-back/latest%3F';
   const stepFrame = 38;

@@ -8,7 +8,6 @@ import type { RunContext } from '../../run/context';
 import type { UiContext } from '../../ui/context';
 import type { ContentRoute } from '../../ui/routes/content-route';
 import { scenarioHash, withDisplay } from '../../ui/routes/route';
-import { downloadLesson } from '../editor/download';
 import { editing } from '../editor/editing.svelte';
 import { articleOf } from './article-link';
 import { portableComparison } from './portable-comparison';
@@ -38,12 +37,13 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
     const shared = tryIt === null ? { id: runId, frame } : { id: scenarioId ?? '', frame: null };
     const { id } = await session.request({ type: 'portableId', ...shared });
     if (id === null) {
+      // A lesson's own file has the speaker's notes, so the audience gets the HTML file.
       notify(isOwn(run) ? t().runTooLarge : t().lessonTooLarge, {
         label: t().saveAsFile,
         run: () => {
           ui.toast.dismiss();
-          if (isOwn(run) || scenarioId === null) runs.exportRun(runId);
-          else void downloadLesson(session, scenarioId);
+          if (isOwn(run)) runs.exportRun(runId);
+          else ui.dialogs.open({ kind: 'export', format: 'html' });
         },
       });
       return;
