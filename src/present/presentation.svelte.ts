@@ -72,7 +72,7 @@ export class Presentation {
     const { cue, isGuessing } = this.navigation;
     if (isGuessing) return t().guessFirst;
     if (cue?.kind === 'comparison') return cue.text;
-    if (player.pace !== 'normal') return firstSentence(caption.text);
+    if (player.pace !== 'normal') return firstSentence(caption.step?.text || caption.text);
     const isRetold = cue?.kind === 'step' && cue.isRetold === true;
     const retold = isRetold ? (session.position < cue.frame ? cue.name : cue.text) : null;
     return (player.playing ? null : session.selectedAnswer?.whyNot) ?? retold ?? caption.text;
@@ -82,7 +82,7 @@ export class Presentation {
     const { session, caption, narrative } = this.context;
     if (session.run?.kind === 'whatIf') return session.run.whatIf.notes.join('\n');
     const { cue } = this.navigation;
-    const isOwnText = cue !== undefined && (cue.kind === 'step' || !('run' in cue));
+    const isOwnText = cue !== undefined && cue.kind !== 'guess' && cue.kind !== 'result';
     const text = isOwnText ? wordsOf(cue) : (caption.step ?? narrative.reachedStep)?.text;
     return [cue?.notes, text].find(Boolean) ?? t().noNotes;
   });

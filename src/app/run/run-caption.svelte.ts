@@ -175,10 +175,12 @@ export class RunCaption {
     );
     if (question !== undefined)
       return question.leadUp === null ? null : { text: question.leadUp, step: null };
-    if ((this.pictured?.index ?? 0) >= (next?.eventAt ?? 0)) return narrationOf(next);
-    return next?.keepsPrevious === true
-      ? narrationOf(steps.findLast(({ frame }) => frame < index))
-      : null;
+    const isBeforeEvent = (this.pictured?.index ?? 0) < (next?.eventAt ?? 0);
+    return narrationOf(
+      isBeforeEvent && next?.keepsPrevious === true
+        ? steps.findLast(({ frame }) => frame < index)
+        : next,
+    );
   }
 }
 

@@ -305,7 +305,7 @@ export interface StepInfo extends StepParts {
   readonly text: string | null;
   /** The frame from which the caption is true. If absent, that is the step's last frame. */
   readonly eventAt?: FrameIndex;
-  /** Set if the previous step's caption stays true until `eventAt`, so that no caption from the run's story is needed in between. */
+  /** Set if the previous step's caption stays true until `eventAt`, and so stays in place of this step's name. */
   readonly keepsPrevious?: true;
   /** Present only for a step of the run's story, which no author wrote. */
   readonly automatic?: AutomaticStep;
