@@ -12,6 +12,8 @@ export const REST_MS = 600;
 const HARM_LEAD_MS = 500;
 /** What the harm keeps beyond its reading time, even in the shortest video. */
 const HARM_HOLD_MS = 2_000;
+/** A picture or code takes a look, although its subtitle has few words. */
+const LOOK_MS = 4_000;
 const SPEEDUP_MAX = 4;
 /** A length counts as met within this. */
 const TOLERANCE_MS = 500;
@@ -80,7 +82,10 @@ function leastMsOf(stretch: Stretch): Ms {
   // A voice leaves a question's choices to the eye.
   const wordsMs = Math.max(spokenMs ?? readMs, words.kind === 'question' ? readMs : 0);
   const hurriedMs = videoMs(stretch.filter(({ moves }) => moves)) / SPEEDUP_MAX;
-  const leastMs = Math.max(wordsMs + (isHarm(stretch) ? HARM_HOLD_MS : 0), hurriedMs, REST_MS);
+  const needsLook =
+    words.kind === 'card' && words.slide.blocks.some(({ of }) => of === 'picture' || of === 'code');
+  const stillMs = needsLook ? LOOK_MS : REST_MS;
+  const leastMs = Math.max(wordsMs + (isHarm(stretch) ? HARM_HOLD_MS : 0), hurriedMs, stillMs);
   return Math.min(videoMs(stretch), leastMs);
 }
 

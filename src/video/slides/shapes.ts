@@ -230,6 +230,9 @@ async function pictureOf(element: HTMLImageElement | SVGSVGElement, box: Box): P
   if (context === null) throw new Error('The browser has no canvas to draw on.');
   context.fillStyle = '#fff';
   context.fillRect(0, 0, canvas.width, canvas.height);
-  context.drawImage(image, 0, 0, canvas.width, canvas.height);
+  // An SVG with only a viewBox fills a box of any shape on the page, and is centred in it.
+  const scale = Math.min(canvas.width / image.width, canvas.height / image.height);
+  const [width, height] = [image.width * scale, image.height * scale];
+  context.drawImage(image, (canvas.width - width) / 2, (canvas.height - height) / 2, width, height);
   return await canvas.convertToBlob();
 }
