@@ -1,6 +1,7 @@
 /** The cues of two runs side by side. */
 import { captionAt, stopsOf, verdictText } from '#app/features/compare/layout/caption';
 import type { Leg } from '#app/run/run-player.svelte.ts';
+import t from '#texts/present';
 import type { ComparisonInfo, ComparisonSource, StepInfo } from '#worker/protocol/index';
 import type { ComparisonCue } from './cue';
 
@@ -25,9 +26,11 @@ export function replayCues(compared: Compared, { name, text }: StepInfo): readon
   const last = compared.info.instants - 1;
   const differsAt = compared.info.differences.find(({ at }) => at < last)?.at;
   const outcome = cueAt(compared, differsAt ?? 0, last, TO_OUTCOME);
+  const cost = compared.info.verdict?.tradeOff;
+  const authored = text === null ? {} : { text, ...(cost && { tradeOff: t().tradeOff(cost) }) };
   return [
     ...(differsAt === undefined ? [] : [{ ...cueAt(compared, 0, differsAt, TO_DIFFERENCE), name }]),
-    { ...outcome, name, text: text ?? outcome.text },
+    { ...outcome, name, ...authored },
   ];
 }
 

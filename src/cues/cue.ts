@@ -90,6 +90,8 @@ export interface ComparisonCue extends Way {
   readonly text: string;
   /** Whether this is the end, which shows both outcomes. */
   readonly isOutcome: boolean;
+  /** What the safer setting costs. It follows an author's caption, which need not say so. */
+  readonly tradeOff?: string;
 }
 
 export type CueContent = SlideCue | StepCue | QuestionCue | TryCue | ComparisonCue;

@@ -57,12 +57,24 @@ test('a replay hurries to the first difference, and ends on the harm and its pri
   expect(outcome).toMatchObject({
     from: difference?.frame,
     text: expect.stringMatching(/^The shop never hears/),
+    tradeOff: expect.stringMatching(/^Trade-off: With acks=all, a write waits/),
   });
   expect(
     outcome?.info.sides.map(({ name, harms }) => [name, ...harms.map(({ text }) => text)]),
   ).toEqual([
     ['acks=1', '3 records lost', 'No errors'],
     ['acks=all', 'No record lost', '3 records not acknowledged'],
+  ]);
+});
+
+test('a replay that ends with an election shows the records that the election loses', async () => {
+  const cutShort = LOSS.replace('election\nwait 1s', 'election');
+  expect(cutShort).not.toBe(LOSS);
+  const { cues } = await documentOf(`${cutShort}## Again\n${block('replay', 'acks: all')}`);
+  const outcome = cues.findLast((cue) => cue.kind === 'comparison');
+  expect(outcome?.info.sides.map(({ harms }) => harms[0]?.text)).toEqual([
+    '1 record lost',
+    'No record lost',
   ]);
 });
 

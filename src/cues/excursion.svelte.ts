@@ -50,12 +50,11 @@ export class ExcursionPlayer implements Excursion {
     return cue?.kind === 'step' ? cue.origin : undefined;
   }
 
-  /** An author's conclusion need not say what the safer setting costs. */
+  /** What follows the caption; null while the cue plays, and for a slide. */
   get remarks(): readonly string[] | null {
     const { cue } = this;
     if (cue === undefined || cue.kind === 'slide' || this.inset.playing) return null;
-    if (cue.kind !== 'comparison' || !cue.isOutcome) return [];
-    return cue.info.verdict?.price.filter((price) => !cue.text.includes(price)) ?? [];
+    return cue.kind === 'comparison' && cue.tradeOff !== undefined ? [cue.tradeOff] : [];
   }
 
   get problems(): readonly string[] {

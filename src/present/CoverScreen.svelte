@@ -21,7 +21,7 @@
         {...scene.compared}
         showsTitle={false}
         name={cue.name}
-        conclusion={cue.isOutcome ? cue.text : undefined}
+        conclusion={cue.isOutcome ? cue : undefined}
         {width}
         {height}
       />

@@ -78,7 +78,7 @@
       info={{ ...compared.info, title: name || (scenario?.title ?? '') }}
       moment={compared.moment}
       showsTitle={words.kind !== 'text' || name !== ''}
-      conclusion={headline}
+      conclusion={content.outcome}
       {...freeSize(content)}
     />
   </div>

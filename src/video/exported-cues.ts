@@ -1,5 +1,4 @@
 /** A document's cues as a file has them, and the words that a video or a deck shows with each. */
-import { verdictText } from '#app/features/compare/layout/caption';
 import type { Cue } from '#cues/cue';
 import type { CuedDocument } from '#cues/document.svelte.ts';
 import type { CueList } from '#cues/list';
@@ -64,11 +63,8 @@ export function captionOf(cue: Cue, summary: string): Caption {
   if (cue.kind === 'question') return { kind: 'question', question: cue.question, left: null };
   const chosen = cue.choice === null ? '' : present().chosen(cue.choice.text);
   if (cue.kind === 'comparison') {
-    // An author's conclusion need not say what the safer setting costs.
-    const isAuthored = cue.isOutcome && cue.text !== verdictText(cue.info);
-    const price = isAuthored ? (cue.info.verdict?.price.slice(-1) ?? []) : [];
     const lead = chosen || (cue.name === cue.text ? '' : cue.name);
-    return textCaption(paragraph([cue.text, ...price]), lead);
+    return textCaption(paragraph([cue.text, cue.tradeOff ?? []].flat()), lead);
   }
   if (cue.kind !== 'step')
     return textCaption(cue.text, cue.kind === 'guess' ? present().guessFirst : chosen);

@@ -1,5 +1,5 @@
 import type { Session } from '#app/run/session.svelte.ts';
-import type { Cue } from '#cues/cue';
+import type { ComparisonCue, Cue } from '#cues/cue';
 import { sceneLoader, type Scene } from '#cues/scene';
 import type { PlayingAxis } from '#engine/frame-times';
 import type { VideoFrameState } from './layout/frames';
@@ -10,6 +10,8 @@ interface VideoScene extends Scene {
   readonly playing?: PlayingAxis | undefined;
   /** Takes the place of the caption's text on the screen. */
   readonly headline?: string | undefined;
+  /** Set on the way to the end of a comparison. */
+  readonly outcome?: ComparisonCue | undefined;
 }
 
 /** A script, and the pictures that it names. */
@@ -47,7 +49,7 @@ export function sceneLoaderOf(session: Session, cues: readonly Cue[]): Video['sc
       current = { cue, load, ...(found && { playing: found.overview.playing }) };
     }
     const { load, playing } = current;
-    const headline = cue.kind === 'comparison' && cue.isOutcome ? cue.text : undefined;
-    return { ...(await load(position)), playing, headline };
+    const outcome = cue.kind === 'comparison' && cue.isOutcome ? cue : undefined;
+    return { ...(await load(position)), playing, outcome };
   };
 }

@@ -20,6 +20,7 @@ import { differenceId, differenceTexts } from '#content/comparisons/model-differ
 import { loadModel, openTrack } from '#models/load';
 import { replayScript, type Script } from '../frames/subject/script';
 import { withProgress } from '../tasks/long-task';
+import { withLastLoss } from './last-loss';
 import { withLastPause } from './last-pause';
 import { namesBySetting, namesByTitle, productName, type RunName } from './run-names';
 import { findRun } from '../runs/find-run';
@@ -153,7 +154,7 @@ async function replayedStep(context: Context, id: string, label: string): Promis
   if (lesson === null || commandNumber === undefined || step?.replay === undefined)
     throw cannotCompare(t().noReplay(label));
   const whole = await comparedRun(context, id);
-  const track = whole.track.upTo(commandNumber);
+  const track = withLastLoss(whole.track.upTo(commandNumber));
   const runs = await twoConfigurations({ ...whole, track }, changesFor(track, step.replay));
   return { ...runs, script: replayScript(lesson, track) };
 }

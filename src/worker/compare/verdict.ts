@@ -37,6 +37,7 @@ export function verdictOf(
       ...told(price, tradeOff === null ? t().however : t().priceIs),
       ...(tradeOff === null ? [] : [tradeOff]),
     ],
+    ...(tradeOff !== null && { tradeOff }),
   };
 }
 

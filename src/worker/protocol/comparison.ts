@@ -44,6 +44,8 @@ export interface ComparisonVerdict {
   readonly harm: readonly [string, ...string[]];
   /** What is worse in the other run, and then what that run's setting costs in general. */
   readonly price: readonly string[];
+  /** What the safer run's setting costs in general, if that is known. It is also the last sentence of `price`. */
+  readonly tradeOff?: string;
 }
 
 /** Everything about a comparison that does not depend on the playhead. */

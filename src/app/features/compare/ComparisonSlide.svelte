@@ -16,7 +16,7 @@
     /** The name of a document's replay, which leads its captions. */
     readonly name?: string | undefined;
     /** What is said at the end, in place of the verdict. */
-    readonly conclusion?: string | undefined;
+    readonly conclusion?: { readonly text: string; readonly tradeOff?: string } | undefined;
     /** False where the caption is shown elsewhere. */
     readonly hasBand?: boolean;
     /** In pixels. */
@@ -39,11 +39,7 @@
   const caption = $derived(captionAt(info, index, isAtRest));
   const difference = $derived(showsTitle ? null : caption.difference);
   const isAtEnd = $derived(isAtRest && index === info.instants - 1 && !showsTitle);
-  const verdict = $derived(isAtEnd ? (conclusion ?? verdictText(info)) : null);
-  /** An author's conclusion need not say what the safer setting costs. */
-  const price = $derived(
-    verdict === null || verdict === verdictText(info) ? undefined : info.verdict?.price.at(-1),
-  );
+  const verdict = $derived(isAtEnd ? (conclusion?.text ?? verdictText(info)) : null);
   const SIGNS = { ok: '✓', warn: '!', bad: '✗' };
 </script>
 
@@ -80,7 +76,7 @@
           <p class={['headline', { long: verdict.length > 120 }]}>
             {#if name !== undefined}<b>{name}</b>{/if} {verdict}
           </p>
-          {#if price !== undefined}<p class="event">{price}</p>{/if}
+          {#if conclusion?.tradeOff}<p class="event">{conclusion.tradeOff}</p>{/if}
         {:else if difference !== null}
           <p class={['headline', { long: caption.text.length > 120 }]}>
             <b>{name ?? caption.lead}</b>

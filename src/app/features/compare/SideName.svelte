@@ -2,17 +2,23 @@
   import { capitalized } from '#i18n/words';
 
   const { name }: { name: string } = $props();
+  const [, setting, value] = $derived(/^(.*)(=[^=]*)$/.exec(name) ?? []);
 </script>
 
-<span title={name}>{name.includes('=') ? name : capitalized(name)}</span>
+<!-- The value tells the runs apart, so only the setting's name is cut short. -->
+<span class="name" title={name}>
+  <span class="cut">{setting ?? capitalized(name)}</span>{value}
+</span>
 
 <style>
-  span {
-    display: block;
+  .name {
+    display: flex;
     min-width: 0;
-    overflow: hidden;
     font-weight: 700;
-    text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .cut {
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
 </style>
