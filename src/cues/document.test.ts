@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
+import { windowOf } from '#app/drawing/stage/content/logs';
 import { sendRequest } from '#app/run/simulator';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { scenarios } from '#content/catalogue';
@@ -76,6 +77,16 @@ test('a replay that ends with an election shows the records that the election lo
     '1 record lost',
     'No record lost',
   ]);
+});
+
+test('the end of the example’s replay shows the record that survives, beside those that are lost', async () => {
+  const { cues, session } = await documentOf(EXAMPLE);
+  const outcome = defined(cues.findLast((cue) => cue.kind === 'comparison'));
+  const { compared } = await sceneLoader(session, outcome)(outcome.frame);
+  expect(windowOf(defined(compared).moment.sides[0].frame, 4)).toMatchObject({
+    first: 0,
+    total: 4,
+  });
 });
 
 test('a replay has only the commands so far, and later steps go on from the original run', async () => {

@@ -15,7 +15,9 @@ const SHORT_VALUE = 4;
 /** The end of the logs, unless the user has scrolled back. */
 export function windowOf(frame: FrameData, usual: number): Window {
   const { view, held, windowFrom, staging } = frame;
-  const total = 1 + Math.max(...view.brokers.map((broker) => nextOffsetOf(frame, broker)));
+  // Only a running broker needs a slot for its next record. After a crashed leader's tail, that slot would push the survivors' records out.
+  const ends = view.brokers.map((broker) => nextOffsetOf(frame, broker) + (isDown(broker) ? 0 : 1));
+  const total = Math.max(1, ...ends);
   const hasLongValue = view.brokers.some(({ log }) =>
     log.records.some(({ value }) => (value?.length ?? 0) > SHORT_VALUE),
   );
