@@ -55,11 +55,9 @@ test('a replay hurries to the first difference, and ends on the harm and its pri
   const moves = await movesOf(document.session, defined(difference));
   expect(moves.at(-1)).toMatchObject({ frame: difference?.frame, pace: 'fast-forward' });
   expect(moves.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(3_001);
-  expect(outcome).toMatchObject({
-    from: difference?.frame,
-    text: expect.stringMatching(/^The shop never hears/),
-    tradeOff: expect.stringMatching(/^Trade-off: With acks=all, a write waits/),
-  });
+  expect(outcome?.from).toBe(difference?.frame);
+  expect(outcome?.text).toMatch(/^The shop never hears/);
+  expect(outcome?.tradeOff).toMatch(/^Trade-off: With acks=all, a write waits/);
   expect(
     outcome?.info.sides.map(({ name, harms }) => [name, ...harms.map(({ text }) => text)]),
   ).toEqual([
@@ -208,6 +206,6 @@ test('a file’s problems name the line of each include and replay that cannot p
       /line 20.*comes later/,
       /line 26.*“2” is not a value of acks/,
       /line 30.*no setting “log.segment.bytes”/,
-    ].map((sentence) => expect.stringMatching(sentence)),
+    ].map((sentence): unknown => expect.stringMatching(sentence)),
   );
 });

@@ -198,7 +198,8 @@ export class PresentationNavigator {
   prepareAhead(): void {
     const { cues, at } = this;
     const next = cues.find((cue): cue is TryCue & Cue => cue.kind === 'guess' && cue.step >= at);
-    if (next !== undefined) untrack(() => this.document?.loadCases(next).catch(() => undefined));
+    if (next !== undefined)
+      void untrack(() => this.document?.loadCases(next).catch(() => undefined));
   }
 
   /** What the other window has to know of this; null while there is no document. */

@@ -146,7 +146,10 @@ export class Presentation {
     const { session, player } = this.context;
     const { navigation } = this;
     // Any of these can leave the cursor behind.
-    void [session.run, session.index, navigation.document, navigation.turns.isHeld];
+    session.run;
+    session.index;
+    navigation.document;
+    navigation.turns.isHeld;
     if (!player.playing) navigation.prepareAhead();
     if (this.hasBegun && !this.link.isFollowing) untrack(navigation.followScreen);
   };
