@@ -44,6 +44,12 @@ test('a deck has a title slide only if its document does not begin with a slide'
   expect(talk.presses.map(textOf)).toEqual(['One.', 'Two.']);
 });
 
+test('the heading of an author’s step leads its caption', async () => {
+  const { presses } = await deckOf(await opened(INCIDENT), null);
+  const leads = presses.map(({ shown: { words } }) => ('lead' in words ? words.lead : ''));
+  expect(leads).toEqual(expect.arrayContaining(['The leader is cut off', 'It dies']));
+});
+
 test('an incident’s deck has its notes, and each movement ends at its slide’s picture', async () => {
   const deck = await deckOf(await opened(INCIDENT), null);
   const pressOf = (text: string) =>

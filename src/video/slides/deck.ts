@@ -6,6 +6,7 @@ import { movesOf } from '#cues/scene';
 import { answerLine } from '#cues/stops';
 import { firstSentence } from '#i18n/words';
 import { linesOf, textSlide } from '#lessons/slide';
+import { isUserLessonId } from '#lessons/user-lesson';
 import t from '#texts/slides';
 import { captionOf, exportedCues, subtitleOfDocument } from '../exported-cues';
 import { cardOf } from '../layout/cards';
@@ -48,7 +49,7 @@ export async function deckOf(document: CuedDocument, siteUrl: string | null): Pr
   if (presses.length + cues.length > DECK_SLIDES_MAX)
     throw new Error(t().tooManySlides(DECK_SLIDES_MAX));
   for (const [at, cue] of cues.entries()) {
-    const caption = captionOf(cue, await summaryOf(session, cue));
+    const caption = withStepName(captionOf(cue, await summaryOf(session, cue)), cue);
     const shown = { cue: at, position: cue.kind === 'slide' ? 0 : cue.frame, words: caption };
     presses.push({ shown, notes: notesOf(cue, caption, cues).filter(Boolean).join('\n') });
   }
@@ -67,6 +68,14 @@ export async function deckOf(document: CuedDocument, siteUrl: string | null): Pr
     },
     contentOf: (shown, format) => contentOf({ sceneAt, script: null }, format, shown),
   };
+}
+
+/** A presentation names a step while it plays. A slide has only the step's end, so the author's heading leads its caption. */
+function withStepName(caption: Caption, cue: Cue): Caption {
+  const isAuthored = cue.kind === 'step' && isUserLessonId(cue.run.scenarioId ?? '');
+  if (!isAuthored || cue.frame === 0 || caption.kind !== 'text' || caption.lead !== '')
+    return caption;
+  return caption.text.startsWith(cue.name) ? caption : { ...caption, lead: cue.name };
 }
 
 /** The caption of a frame that no author has described. */
