@@ -50,6 +50,7 @@
 
   // The old preview stays until the new one is ready, so that the pane does not flash.
   $effect(() => {
+    if (navigation.document === undefined) return;
     let isWanted = true;
     const atEnd = whatIf === null ? t().lastStep : t().returnsToTalk;
     void previewOf(navigation)

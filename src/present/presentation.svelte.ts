@@ -81,7 +81,8 @@ export class Presentation {
   readonly spoken: string = $derived.by(() => {
     const { session, caption, narrative } = this.context;
     if (session.run?.kind === 'whatIf') return session.run.whatIf.notes.join('\n');
-    const { cue } = this.navigation;
+    const { cue, document } = this.navigation;
+    if (document === undefined) return '';
     const isOwnText = cue !== undefined && cue.kind !== 'guess' && cue.kind !== 'result';
     const text = isOwnText ? wordsOf(cue) : (caption.step ?? narrative.reachedStep)?.text;
     return [cue?.notes, text].find(Boolean) ?? t().noNotes;
