@@ -1,6 +1,9 @@
 <script lang="ts">
+  import { sum } from 'd3';
+  import { clamp } from 'es-toolkit';
   import type { ComparisonInfo } from '#worker/protocol/index';
   import { captionText } from '../../drawing/layout';
+  import { textWidth } from '../../ui/layout/text';
   import type { ComparedMoment } from './compared-moments';
   import ComparedStage from './ComparedStage.svelte';
   import { captionAt, timeText, verdictText } from './layout/caption';
@@ -41,6 +44,18 @@
   const isAtEnd = $derived(isAtRest && index === info.instants - 1 && !showsTitle);
   const verdict = $derived(isAtEnd ? (conclusion?.text ?? verdictText(info)) : null);
   const SIGNS = { ok: '✓', warn: '!', bad: '✗' };
+  const heads = $derived(
+    info.sides.map(({ name, harms }) => ({ name, harms: isAtEnd ? harms.slice(0, 2) : [] })),
+  );
+  /** The headings shrink until each fits its side. A harm's sign, padding and gap take 2.5 times the font's size. */
+  const headSize = $derived.by(() => {
+    const emsOf = (text: string, size = 1) => textWidth(text, { size, bold: true, snug: true });
+    const widths = heads.map(
+      ({ name, harms }) => emsOf(name) + sum(harms, ({ text }) => emsOf(text, 0.82) + 2.5),
+    );
+    const room = (isStacked ? width : width / 2) - 28 * unit;
+    return clamp(room / Math.max(...widths), 15 * unit, 22 * unit);
+  });
 </script>
 
 <div
@@ -52,9 +67,9 @@
   {#if moment !== null}
     {#each [0, 1] as const as side (side)}
       <section data-testid="compared">
-        <h2 style:height="{SLIDE_NAME_HEIGHT * unit}px">
+        <h2 style:height="{SLIDE_NAME_HEIGHT * unit}px" style:font-size="{headSize}px">
           <SideName name={info.sides[side].name} />
-          {#each isAtEnd ? info.sides[side].harms.slice(0, 2) : [] as { text, tone } (text)}
+          {#each heads[side]?.harms ?? [] as { text, tone } (text)}
             <span class="harm tone-{tone}" data-testid="harm">
               {SIGNS[tone]}
               {text}
@@ -116,7 +131,6 @@
     display: flex;
     align-items: center;
     padding-inline: calc(14 * var(--u));
-    font-size: 1.1em;
     gap: 0.5em;
     white-space: nowrap;
   }
