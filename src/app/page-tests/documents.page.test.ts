@@ -34,7 +34,8 @@ async function expectInTurn(name: string, testId: string, texts: readonly RegExp
   }
 }
 
-const STARTS = [
+/** How the captions begin. `lead` stands before those of the included steps. */
+const startsOf = (lead = '') => [
   /^What happened on 12 March/,
   /^Our set-up/,
   /^Broker 1 says “saved” at once/,
@@ -42,23 +43,24 @@ const STARTS = [
   /^Broker 2 takes over/,
   /acknowledged with acks=1, but gets no response with acks=all/,
   /^The shop never hears/,
-  /^When the network recovers/,
-  /^Broker 1 truncates/,
+  new RegExp(`^${lead}When the network recovers`),
+  new RegExp(`^${lead}Broker 1 truncates`),
   /^What we changed/,
 ];
 
 test('the player goes through a document’s slides, replay and included steps, in both directions', async () => {
   await paste(EXAMPLE);
-  await expectInTurn('Next', 'caption-text', STARTS);
+  const starts = startsOf(String.raw`When the old leader returns \(in another cluster\) `);
+  await expectInTurn('Next', 'caption-text', starts);
   await expectText('slide', /Before\s*Now/);
-  await expectInTurn('Back', 'caption-text', STARTS.toReversed());
+  await expectInTurn('Back', 'caption-text', starts.toReversed());
 });
 
 test('an embed of a document’s link shows the same cues', async () => {
   await paste(EXAMPLE);
   const { hash } = new URL(await sharedLink());
   await load(`?embed=1${hash}`);
-  await expectInTurn('Next', 'sentence', STARTS);
+  await expectInTurn('Next', 'sentence', startsOf());
 });
 
 test('a presentation starts at the slide on screen, and Esc returns to the step that it has reached', async () => {
