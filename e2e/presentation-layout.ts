@@ -165,9 +165,7 @@ async function walk(
           .map((id) => `broker ${id} is not there`),
         ...(small ? brokers : []).filter(isCutOff).map((id) => `broker ${id} is cut off`),
         ...texts.filter(isOutside).map(({ text }) => `clipped: ${text}`),
-        // The least size is for words. The number in a broker's circle or an epoch's hexagon has the size of its badge.
         ...texts
-          .filter(({ drawn, panel, text }) => !(drawn && panel === null && /^\d+$/.test(text)))
           .filter(
             ({ drawn, panel, px }) =>
               px < (drawn && panel === null ? leastDrawn : least * unit) - 0.1,
