@@ -11,13 +11,13 @@ import type {
   RunOfKind,
 } from '#worker/protocol/index';
 
-/** Where a cue stands in its document. */
+/** A cue's position in its document. */
 export interface CuePlace {
   /** Unique in its list, and the same in every window. */
   readonly key: string;
   /** The label of the document's step that it belongs to. A replay or an include has several cues. */
   readonly label: string;
-  /** The frame of the document's own run at which it stands. It is Infinity for the Try it and the takeaway. */
+  /** The frame of the document's own run that the cue belongs to. It is Infinity for the Try it and the takeaway. */
   readonly anchor: FrameIndex;
   /** The number of its step in the presenter's list, from 0. A question has that of the step which answers it. */
   readonly step: number;
