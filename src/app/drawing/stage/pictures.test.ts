@@ -39,7 +39,7 @@ describe.each([...sampled(SCRIPTED, 12), ...sampled(RANDOM, 5)])('$name', ({ loa
   });
 
   test.each(['zh', 'en'] as const)(
-    'words stay in their boxes, and nothing covers them (%s)',
+    'words and numbers are large enough and stay in their boxes, and nothing covers them (%s)',
     async (language) => {
       choose(await loadLanguage(language));
       const chosen = frames.filter(({ subject, index }) => subject.isNamed || index % 25 === 0);

@@ -3,7 +3,7 @@ import t from '#texts/cards';
 import stage from '#texts/stage';
 import type { Box, Point } from '../../../ui/layout/geometry';
 import type { FieldCard } from '../content/content';
-import { chip, hexagon, inkOf, line, text, widthOf, type Shape } from '../marks/shapes';
+import { chips, hexagon, inkOf, line, text, widthOf, type Shape } from '../marks/shapes';
 import type { Artboard } from './artboards';
 import { CONTROL } from './picture';
 import { wrapped } from './wrap';
@@ -18,13 +18,6 @@ export function isLowCard({ height }: Box, { small }: Artboard): boolean {
 /** A row of values begins at a point, and has a width. */
 type Room = Point & { readonly width: number; readonly radius: number };
 
-function chips(brokers: readonly number[], { x, y, width, radius }: Room, fill: string): Shape[] {
-  const pitch = Math.min(2.2 * radius, width / Math.max(1, brokers.length));
-  return brokers.flatMap((broker, at) =>
-    chip(broker, { x: x + (at + 0.46) * pitch, y }, pitch / 2.2, fill),
-  );
-}
-
 /** Each field's name, and how its value is drawn. */
 function fieldsOf({ leader, epoch, isr }: FieldCard, { small }: Artboard) {
   const ofBrokers = (name: string, brokers: readonly number[] | null, fill: string) =>
@@ -33,14 +26,15 @@ function fieldsOf({ leader, epoch, isr }: FieldCard, { small }: Artboard) {
       value: (room: Room) =>
         brokers.length === 0
           ? [text(stage().none, { x: room.x, y: room.y }, small, { fill: 'bad' })]
-          : chips(brokers, room, fill),
+          : chips(brokers, { ...room, small }, fill),
     };
   const ofEpoch =
     epoch === null
       ? null
       : {
           name: t().epoch,
-          value: ({ x, y, radius }: Room) => hexagon(epoch, { x: x + radius, y }, radius * 1.12),
+          value: ({ x, y, radius }: Room) =>
+            hexagon(epoch, { x: x + radius, y }, { radius: radius * 1.12, small }),
         };
   return [ofBrokers(t().leader, leader, 'ink'), ofEpoch, ofBrokers('ISR', isr, 'ok')].filter(
     (field) => field !== null,
@@ -94,7 +88,7 @@ function column(card: FieldCard, box: Box, art: Artboard, hasControls: boolean):
               room: width,
             }),
           ),
-          ...chips(extra.brokers, roomAt(last), 'ink2'),
+          ...chips(extra.brokers, { ...roomAt(last), small }, 'ink2'),
         ]),
   ];
 }
@@ -137,7 +131,13 @@ function row(card: FieldCard, box: Box, art: Artboard): Shape[] {
           }),
           ...chips(
             extra.brokers,
-            { x: chipsX, y: extraY * height, width: extraEnd - chipsX, radius: 0.62 * small },
+            {
+              x: chipsX,
+              y: extraY * height,
+              width: extraEnd - chipsX,
+              radius: 0.62 * small,
+              small,
+            },
             'ink2',
           ),
         ]),

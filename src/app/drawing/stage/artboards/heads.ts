@@ -1,7 +1,7 @@
 /** A broker's row with its number, name and status. The stage and the cluster view share it. */
 import { thingOf } from '#core/control';
 import t from '#texts/stage';
-import { boxAt, type Box, type Point } from '../../../ui/layout/geometry';
+import { boxAt, clamp, type Box, type Point } from '../../../ui/layout/geometry';
 import { shortenText } from '../../../ui/layout/text';
 import type { Head } from '../content/content';
 import {
@@ -17,6 +17,7 @@ import {
 import type { ControlPlace, Mark } from '../marks/mark';
 import {
   centred,
+  CIRCLE,
   fontOf,
   inkOf,
   rect,
@@ -40,9 +41,12 @@ export interface HeadPlace {
 /** The middle and the radius of a broker's number. In a low row it sits lower, which leaves room for a crown. */
 export function badgeOf(
   { box, base }: Pick<HeadPlace, 'box' | 'base'>,
-  { head }: Artboard,
+  { head, small }: Artboard,
 ): Point & { radius: number } {
-  const radius = Math.min(head.radius, Math.max(base * 0.3, Math.min(base * 0.36, 13)));
+  const radius = clamp(Math.max(base * 0.3, Math.min(base * 0.36, 13)), {
+    min: CIRCLE * small,
+    max: head.radius,
+  });
   return {
     x: box.x + head.x,
     y: box.y + base / 2 + Math.max(0, Math.min(radius * 0.25, 1.9 * radius - base / 2)),
@@ -132,7 +136,12 @@ export function headMarks(
     }),
     ...(lag === null
       ? []
-      : [lagRing(art, at('lag', middle), { radius: radius * 0.99, share: lag })]),
+      : [
+          lagRing(art, at('lag', middle), {
+            radius: Math.max(radius * 0.99, 0.72 * small),
+            share: lag,
+          }),
+        ]),
     ...(state === 'paused'
       ? [
           pausedSign(

@@ -7,7 +7,7 @@ import type { Content } from '../content/content';
 import { backedLabel, believedEpoch, crown, hollowCrown, label } from '../marks/brokers';
 import { BARS, epochStart, RECORDS, scrollBar, sequence, track, unflushed } from '../marks/logs';
 import type { Mark } from '../marks/mark';
-import { chip, glyph, ORIGIN, rect, text, widthOf } from '../marks/shapes';
+import { chip, CIRCLE, glyph, line, ORIGIN, rect, text, widthOf } from '../marks/shapes';
 import { badgeOf, crownOn } from './heads';
 import { ORDER, targetOf } from './picture';
 import type { Grid, PlacedRow } from './rows';
@@ -117,8 +117,10 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
   const { art, density } = grid;
   const { k, small } = art;
   const [start, end] = [grid.edgeX(0), grid.edgeX(Infinity)];
-  const isLabelled = density.bar >= 0.9 * small;
-  const radius = Math.min(10 * k + 1, density.bar / 2 - 0.5);
+  const radius = Math.max(CIRCLE * small, Math.min(10 * k + 1, density.bar / 2 - 0.5));
+  // The numbers of bars that lie close together stand in two columns, and the closest bars have none.
+  const columns = density.bar >= 2 * radius ? 1 : density.bar >= radius ? 2 : 0;
+  const columnWidth = 2 * radius * 0.9;
   const ys = row.bars.flatMap(({ follower }) => row.barYs.get(follower) ?? []);
   if (ys.length === 0) return [];
   // The words on an empty bar keep clear of the high watermark.
@@ -129,7 +131,7 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
   const wordsEnd = (lineX > start + wordsWidth ? start - 2 * k : lineX + 6 * k) + wordsWidth;
   const caption = {
     key: `fetched by ${row.broker}`,
-    x: start - 8 * k - (isLabelled ? 2 * radius + 12 * k : 0),
+    x: start - 8 * k - (columns > 0 ? columns * columnWidth + 14 * k : 0),
     y: (Math.min(...ys) + Math.max(...ys)) / 2,
   };
   return [
@@ -149,6 +151,7 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
         { x: 0, y: -height / 2, width: end - start, height },
         { testId: `progress-${follower}`, order: ORDER.watermark },
       );
+      const indent = ([...row.barYs.keys()].indexOf(follower) % columns) * columnWidth;
       const isUnfetched = to === null && density.bar >= small + 2 && !docked.includes(follower);
       return [
         BARS[state](
@@ -161,8 +164,16 @@ export function barMarks(row: PlacedRow, grid: Grid, docked: readonly unknown[])
             height,
           },
         ),
-        ...(isLabelled
-          ? [label(art, at('follower', start - 8 * k - radius), chip(follower, ORIGIN, radius))]
+        ...(columns > 0
+          ? [
+              label(art, at('follower', start - 8 * k - radius - indent), [
+                line([ORIGIN, { x: indent + radius + 4 * k, y: 0 }], {
+                  stroke: 'ink3',
+                  strokeWidth: columns - 1,
+                }),
+                ...chip(follower, ORIGIN, { radius, small }),
+              ]),
+            ]
           : []),
         ...(isUnfetched ? [backedWords(grid, at('unfetched', wordsEnd), t().noFetch, 'card')] : []),
       ];

@@ -94,10 +94,10 @@ function termShapes({ terms, sign, tone }: RuleCard, room: Box, { k, small }: Ar
     const x = rightOf(room) - (terms.length - place - 0.5) * pitch;
     return [
       ...(term.isEpoch
-        ? hexagon(Number(term.text), { x, y }, large * 0.6)
+        ? hexagon(Number(term.text), { x, y }, { radius: large * 0.6, small })
         : [centred(term.text, { x, y }, size, inkOf(term.tone, 'ink'), pitch)]),
       ...(hasChips && term.broker !== undefined
-        ? chip(term.broker, { x, y: top + 0.7 * small }, 0.68 * small, 'ink2')
+        ? chip(term.broker, { x, y: top + 0.7 * small }, { radius: 0.68 * small, small }, 'ink2')
         : []),
       ...(labels[place] ?? []).map((words, line) =>
         text(words, { x, y: top + (line + 0.45) * 1.15 * small }, small, {
@@ -151,7 +151,7 @@ function lineShapes(
     const y = room.height / 2 + (at - (rows.length - 1) / 2) * pitch;
     return [
       ...(broker !== undefined && isFirst
-        ? chip(broker, { x: x + 0.62 * size, y }, 0.62 * size)
+        ? chip(broker, { x: x + 0.62 * size, y }, { radius: 0.62 * size, small })
         : []),
       text(words, { x: isCentred ? middle : x + indent, y }, size, {
         fill: inkOf(tone, 'ink'),

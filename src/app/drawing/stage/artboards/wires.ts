@@ -4,6 +4,7 @@ import type { EndPoint } from '#core/ids';
 import type { CardName } from '#worker/protocol/index';
 import { bottomOf, rightOf, square, type Box, type Point } from '../../../ui/layout/geometry';
 import type { Content, Link, Request } from '../content/content';
+import { label } from '../marks/brokers';
 import type { Mark } from '../marks/mark';
 import {
   arrowhead,
@@ -168,7 +169,10 @@ export function linkSign(
       }),
     ];
   if (state === 'open' && link.showsHeartbeat) return [heartbeat(art, at, radius)];
-  return state !== 'open' || isControl ? [SIGNS[state](art, at, radius)] : [];
+  if (state === 'open' && !isControl) return [];
+  // Scissors beside a silent broker would read as the cause. Its wire still takes a click.
+  const isSilent = state === 'open' && (link.isIdle || link.silence !== null);
+  return [isSilent ? label(art, at, []) : SIGNS[state](art, at, radius)];
 }
 
 /** `fetchWires` are the wires of the followers' fetches, by follower. */

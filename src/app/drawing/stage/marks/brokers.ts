@@ -96,7 +96,8 @@ interface Badge {
 export const badge = plainMark<Badge & { isDown: boolean }>(
   'badge',
   'labels',
-  ({ broker, radius, isDown }) => chip(broker, ORIGIN, radius, isDown ? 'ink2' : 'ink'),
+  ({ broker, radius, isDown }, { small }) =>
+    chip(broker, ORIGIN, { radius, small }, isDown ? 'ink2' : 'ink'),
 );
 
 export const lagRing = explainedMark<{ radius: number; share: number }>(
@@ -133,7 +134,7 @@ export const hollowCrown = explainedMark<number>(
 export const believedEpoch = explainedMark<{ epoch: number; radius: number }>(
   'leaderEpoch',
   'labels',
-  ({ epoch, radius }) => hexagon(epoch, ORIGIN, radius),
+  ({ epoch, radius }, { small }) => hexagon(epoch, ORIGIN, { radius, small }),
   { epoch: 0, radius: 16 },
 );
 

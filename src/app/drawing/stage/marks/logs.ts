@@ -141,9 +141,9 @@ export const emptySlot = explainedMark<Size & { colour: Colour }>(
 export const epochStart = explainedMark<{ epoch: number; radius: number }>(
   'epochs',
   'labels',
-  ({ epoch, radius }) => [
+  ({ epoch, radius }, { small }) => [
     disc(ORIGIN, radius * 1.15, { fill: 'card' }),
-    ...hexagon(epoch, ORIGIN, radius),
+    ...hexagon(epoch, ORIGIN, { radius, small }),
   ],
   { epoch: 1, radius: 10 },
 );

@@ -25,7 +25,7 @@ export const LAYERS = [
 export interface Scale {
   /** The factor for paddings, corners and strokes. */
   readonly k: number;
-  /** The sizes of type. Nothing that is read as a word is smaller than `small`. */
+  /** The sizes of type. No word or number is smaller than `small`. */
   readonly small: number;
   readonly body: number;
   readonly title: number;

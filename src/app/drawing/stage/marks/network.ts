@@ -5,7 +5,7 @@ import type { Link, Request, Tone } from '../content/content';
 import { explainedMark, plainMark, type Scale } from './mark';
 import {
   centred,
-  chip,
+  chips,
   disc,
   edgeOf,
   glyph,
@@ -171,7 +171,7 @@ export const fetchCarrier = explainedMark<CarrierProps>(
   ({ tone, isStuck, sign: own, epoch, isBacking, ...size }, { k, small }) => {
     const { width, height } = size;
     const radius = Math.min(height / 2 - 1, 11 * k);
-    const hasEpoch = epoch !== null && radius >= 7;
+    const hasEpoch = epoch !== null && radius >= 0.45 * small;
     const word = fetchWord({ sign: own, epoch });
     const room = hasEpoch ? width - 2 * radius - 4 : width - 4;
     const fits = height >= small + 2 && widthOf(word, small, 600) <= room;
@@ -200,7 +200,11 @@ export const fetchCarrier = explainedMark<CarrierProps>(
         own === null ? 180 : 0,
       ),
       ...(hasEpoch
-        ? hexagon(epoch, { x: fits && word !== '' ? width / 2 - radius - 4 * k : 0, y: 0 }, radius)
+        ? hexagon(
+            epoch,
+            { x: fits && word !== '' ? width / 2 - radius - 4 * k : 0, y: 0 },
+            { radius, small },
+          )
         : []),
     ];
   },
@@ -268,7 +272,6 @@ export const requestCard = explainedMark<
       ? left + (words === '' ? 0 : widthOf(words, small, 500) + 4 * k)
       : left + widthOf(title, small) + 6 * k;
     const end = right - (epoch === null ? 0 : 2.4 * radius);
-    const pitch = Math.min(2 * radius + 1, (end - start) / Math.max(1, brokers.length));
     const hasVerdict = verdict === 'check' || verdict === 'cross';
     const corner = { x: box.x + 2 * k, y: box.y + k };
     return [
@@ -285,12 +288,10 @@ export const requestCard = explainedMark<
       ),
       text(title, { x: left, y: -y }, small, { weight: 700, room: right - left }),
       text(words, { x: left, y }, small, { fill: 'ink2', weight: 500, room: end - left }),
-      ...(pitch < radius
+      ...chips(brokers, { x: start, y, width: end - start, radius, small }),
+      ...(epoch === null
         ? []
-        : brokers.flatMap((broker, at) =>
-            chip(broker, { x: start + (at + 0.5) * pitch, y }, Math.min(radius, pitch / 2)),
-          )),
-      ...(epoch === null ? [] : hexagon(epoch, { x: right - 1.1 * radius, y }, 1.1 * radius)),
+        : hexagon(epoch, { x: right - 1.1 * radius, y }, { radius: 1.1 * radius, small })),
       ...(hasVerdict
         ? [
             disc(corner, 9 * k, { fill: edgeOf(tone), stroke: 'card', strokeWidth: 1.5 }),

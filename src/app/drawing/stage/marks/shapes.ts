@@ -1,5 +1,6 @@
 /** The five shapes that every mark is made of. Their coordinates count from the mark's own position. */
-import type { Box, Point } from '../../../ui/layout/geometry';
+import { partition } from 'es-toolkit';
+import { boxAt, type Box, type Point } from '../../../ui/layout/geometry';
 import { textWidth, type Font } from '../../../ui/layout/text';
 import { pointText } from '../../paths';
 import type { Tone } from '../content/content';
@@ -130,13 +131,42 @@ export function centred(words: string, at: Point, size: number, fill: Colour, ro
   return text(words, at, size, { fill, weight: 700, anchor: 'middle', room });
 }
 
-/** A broker's number is always in a circle. */
-export function chip(broker: number, at: Point, radius: number, fill = 'ink'): Shape[] {
-  const digits = `${broker}`.length;
+/** A circle or a hexagon. It grows beyond its `radius` if its number would otherwise be smaller than `small`. */
+interface Badge {
+  readonly radius: number;
+  readonly small: number;
+}
+
+/** The least radius of a circle, as a share of its digit's size. */
+export const CIRCLE = 0.58;
+
+/** A broker's number is always in a circle, which a long number stretches. */
+export function chip(broker: number, at: Point, { radius, small }: Badge, fill = 'ink'): Shape[] {
+  const digits = `${broker}`;
+  const size = Math.max(small, radius * (digits.length === 1 ? 1.3 : 2.7 / digits.length));
+  const height = 2 * Math.max(radius, CIRCLE * small);
+  const width = Math.max(height, widthOf(digits, size) + 0.4 * size);
   return [
-    disc(at, radius, { fill }),
-    centred(`${broker}`, at, radius * (digits === 1 ? 1.3 : 2.7 / digits), 'on-ink'),
+    rect(boxAt(at, { width, height }), height / 2, { fill }),
+    centred(digits, at, size, 'on-ink'),
   ];
+}
+
+/** Brokers in a line that begins at a point. In a narrow `width` their circles merge, and only long numbers get smaller type. */
+export function chips(
+  brokers: readonly number[],
+  { x, y, width, ...badge }: Point & Badge & { readonly width: number },
+  fill = 'ink',
+): Shape[] {
+  const longest = Math.max(...brokers.map((broker) => widthOf(`${broker}`, 1)));
+  const small = Math.min(badge.small, width / (brokers.length * (longest + 0.06) + 0.44));
+  const radius = Math.max(CIRCLE * small, Math.min(badge.radius, width / (2.2 * brokers.length)));
+  const own = Math.max(2 * radius, (longest + 0.4) * small);
+  const pitch = Math.min(1.1 * own, (width - own) / Math.max(1, brokers.length - 1));
+  const shapes = brokers.flatMap((broker, at) =>
+    chip(broker, { x: x + own / 2 + at * pitch, y }, { radius, small }, fill),
+  );
+  return partition(shapes, ({ kind }) => kind === 'rect').flat();
 }
 
 export function epochColour(epoch: number | null): Colour {
@@ -144,12 +174,14 @@ export function epochColour(epoch: number | null): Colour {
 }
 
 /** A leader epoch is always in a hexagon. */
-export function hexagon(epoch: number, at: Point, radius: number): Shape[] {
+export function hexagon(epoch: number, at: Point, { radius, small }: Badge): Shape[] {
   const colour = epochColour(epoch);
-  const digits = `${epoch}`.length;
+  const digits = `${epoch}`;
+  const size = Math.max(small, radius * (digits.length === 1 ? 1.2 : 2.1 / digits.length));
+  const across = Math.max(2 * radius, 1.15 * widthOf(digits, size) + 0.55 * size);
   return [
-    glyph('hexagon', at, 2 * radius, { fill: colour, stroke: colour, strokeWidth: 3.4 }),
-    centred(`${epoch}`, at, radius * (digits === 1 ? 1.2 : 2.1 / digits), 'on-epoch'),
+    glyph('hexagon', at, across, { fill: colour, stroke: colour, strokeWidth: 3.4 }),
+    centred(digits, at, size, 'on-epoch'),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Finds words that leave their box, or that something covers. */
+/** Finds words and numbers that are too small, that leave their box, or that something covers. */
 import { bottomOf, grow, intersects, rightOf, type Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import type { Picture } from '../artboards/picture';
@@ -23,7 +23,7 @@ function contains(outer: Box, inner: Box): boolean {
   );
 }
 
-export function flawsOf({ marks, view }: Picture): readonly string[] {
+export function flawsOf({ marks, view, places }: Picture): readonly string[] {
   const drawn = marks
     .filter(({ opacity }) => opacity !== 0)
     .flatMap((mark) =>
@@ -58,6 +58,7 @@ export function flawsOf({ marks, view }: Picture): readonly string[] {
     return [
       ...(card === undefined || contains(card.box, box) ? [] : [`${name} is outside its card`]),
       ...(box.width > (text.room ?? Infinity) + 0.5 ? [`${name} is too wide`] : []),
+      ...(text.size < places.small - 0.01 ? [`${name} is too small`] : []),
       ...(contains(view, box) ? [] : [`${name} is outside the picture`]),
       ...(isReplaced ? [] : over.slice(0, 1).map((other) => `${name} is under ${other.mark.key}`)),
     ];
