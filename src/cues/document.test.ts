@@ -209,3 +209,17 @@ test('a file’s problems name the line of each include and replay that cannot p
     ].map((sentence): unknown => expect.stringMatching(sentence)),
   );
 });
+
+test.each([1, 2, 5, 20])(
+  'a step that loses records rests on the loss, also %i s later',
+  async (seconds) => {
+    const commands = ['crash 2', 'crash 3', 'wait 12s', 'produce a acks=1', 'wait 1s', 'crash 1'];
+    const repair = ['start 2', 'start 3', 'wait 12s', 'electLeader unclean', `wait ${seconds}s`];
+    const document = await documentOf(
+      `---\nmin.insync.replicas: 1\n---\n# Unclean\n## Alone\n${block('run', ...commands)}## Lost\n${block('run', ...repair)}`,
+    );
+    const cue = defined(document.cues.at(-1));
+    const { moment } = await sceneLoader(document.session, cue)(cue.anchor);
+    expect(moment?.frame.rule.verdict).toEqual({ kind: 'lost', count: 1 });
+  },
+);

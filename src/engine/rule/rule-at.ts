@@ -25,7 +25,7 @@ const VERDICTS_OF: Partial<Record<Highlight, readonly Verdict['kind'][]>> = {
 /**
  * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. Within a step
  * that is `playing`, only what was decided since its first frame counts as recent. A decision about that step's first highlight
- * stays until the step ends, or until another decision about that highlight replaces it.
+ * stays until the step ends, or until another decision about that highlight replaces it. Without such a decision, a loss stays.
  */
 export function ruleAt(
   track: TrackHandle,
@@ -36,19 +36,25 @@ export function ruleAt(
   const { index, commandNumber } = frame;
   const isClock = isWait(track.commands[commandNumber - 1]);
   const since = from ?? (isClock ? index : (track.commandStarts[commandNumber] ?? index));
-  const wanted = highlights[0] && VERDICTS_OF[highlights[0]];
-  for (const step of wanted ? stepsBack(track.story, index) : []) {
-    if (step.to < since) break;
-    for (const each of keyEventsIn(step, track.partition).toReversed()) {
-      const decision = each.frame >= since && each.frame <= index ? decisionOf(each) : null;
-      if (decision && wanted?.includes(decision.verdict.kind))
-        return {
-          ...decision,
-          frame: each.frame,
-          partition: each.partition ?? track.partition ?? 0,
-        };
+  const latest = (kinds: readonly Verdict['kind'][]): Rule | undefined => {
+    for (const step of kinds.length > 0 ? stepsBack(track.story, index) : []) {
+      if (step.to < since) break;
+      for (const each of keyEventsIn(step, track.partition).toReversed()) {
+        const decision = each.frame >= since && each.frame <= index ? decisionOf(each) : null;
+        if (decision && kinds.includes(decision.verdict.kind))
+          return {
+            ...decision,
+            frame: each.frame,
+            partition: each.partition ?? track.partition ?? 0,
+          };
+      }
     }
-  }
+    return undefined;
+  };
+  const held =
+    latest((highlights[0] && VERDICTS_OF[highlights[0]]) ?? []) ??
+    latest(playing === undefined ? [] : ['lost']);
+  if (held !== undefined) return held;
   let partition = track.partition ?? frame.event.partition ?? 0;
   for (const step of stepsBack(track.story, index)) {
     const isRecent =

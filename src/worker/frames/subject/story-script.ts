@@ -59,10 +59,13 @@ export function withStory(
   };
 
   const stops = script.stops.map((stop) => {
-    const step = stepsIn(story, stop.firstFrame - 1, stop.frame).at(-1);
+    const steps = stepsIn(story, stop.firstFrame - 1, stop.frame);
     const isOpen = stop.frame >= directedFrom && stop.named.topics === undefined;
     // The stop may be up to two frames after the step, because splitting a clock command adds a frame.
-    return isOpen && step !== undefined && stop.frame - step.to <= 2
+    const step =
+      steps.findLast(({ main }) => main.kind === 'loss') ??
+      steps.findLast(({ to }) => stop.frame - to <= 2);
+    return isOpen && step !== undefined
       ? { ...stop, named: { ...stop.named, ...subjectOf(step) } }
       : stop;
   });
