@@ -85,14 +85,9 @@ for (const size of SIZES.filter(({ width, height }) => width > height)) {
 }
 
 test('a presentation works on small screens', async ({ simulator, page }) => {
-  await test.step('the laser pointer and the zoom account for a scrolled stage', async () => {
+  await test.step('the laser pointer and the zoom work on a scaled stage', async () => {
     await page.setViewportSize({ width: 640, height: 240 });
     await present(simulator, '#/kafka/slow-follower/38');
-    const part = simulator.stage.locator('.part');
-    await part.evaluate((node) => {
-      node.scrollTop = 30;
-    });
-    expect(await part.evaluate((node) => node.scrollTop)).toBe(30);
     await page.mouse.move(150, 150);
     await page.keyboard.down('l');
     await page.mouse.move(200, 160);

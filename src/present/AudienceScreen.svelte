@@ -259,7 +259,8 @@
   .sideways {
     --target: clamp(24px, 4.9vw, 44px);
     --toolbar-gap: 0;
-    grid-template: minmax(0, 1fr) auto / minmax(0, 3fr) minmax(0, 2fr);
+    /* In less than 364 px, the stage would lose its cards. */
+    grid-template: minmax(0, 1fr) auto / minmax(min(364px, 72%), 3fr) minmax(0, 2fr);
   }
   .sideways .upper {
     grid-area: 1 / 1 / -1 / -1;
@@ -278,8 +279,8 @@
   }
   .split {
     --least: var(--text-s);
-    /* In less than 307 px, the stage's type would be smaller than 11 px. */
-    grid-template: minmax(0, 1fr) 34% var(--target) / max(52%, 307px) minmax(0, 1fr);
+    /* In less than 290 px, the stage's type would be smaller than 11 px. */
+    grid-template: minmax(0, 1fr) 34% var(--target) / max(52%, 290px) minmax(0, 1fr);
   }
   .split .lower {
     grid-area: 2 / 1 / -1;
@@ -297,6 +298,10 @@
   }
   .asleep {
     cursor: none;
+  }
+  /* The scissors on open wires are for the speaker's pointer, and an audience would take them for faults. */
+  .asleep :global([data-mark='handle']) {
+    visibility: hidden;
   }
   .upper {
     position: relative;

@@ -41,7 +41,7 @@
     gap: 1em;
     padding: 0 calc(40 * var(--u)) calc(8 * var(--u)) calc(32 * var(--u));
     color: var(--ink2);
-    font-size: max(var(--text-xs), 20 * var(--u));
+    font-size: max(var(--text-s), 20 * var(--u));
   }
   p {
     margin-left: auto;

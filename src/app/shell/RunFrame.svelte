@@ -163,6 +163,12 @@
       grid-template: 'picture' minmax(260px, 1fr) 'timeline' auto 'side' var(--entry-height) / 100%;
       overflow-y: auto;
     }
+    /* With 570 px, the stage has room for its taller artboard. */
+    @media (height >= 780px) {
+      main {
+        --entry-height: min(100dvh - 570px, 268px);
+      }
+    }
     /* MiniKafka's calls share the entry with the caption. */
     main:has(:global(.calls)) {
       --entry-height: clamp(240px, 100dvh - 492px, 268px);

@@ -25,7 +25,7 @@ export function presentedArtboard(
   room: Size,
   { isSmall, hasChart }: { isSmall: boolean; hasChart: boolean },
 ): ArtboardName {
-  if (isSmall) return artboardFor(room);
+  if (isSmall) return artboardFor(room, ['half', 'bare']);
   return hasChart ? 'half' : 'slide';
 }
 

@@ -181,14 +181,14 @@ const SMALL = { k: 0.62, small: 12, body: 12, title: 14 };
 const tall: Artboard = {
   ...SMALL,
   width: 396,
-  height: 552,
+  height: 502,
   cards: {
     producer: box(18, 4, 222, 44),
     consumer: box(246, 4, 146, 44),
-    controller: box(18, 426, 374, 42),
-    rule: box(4, 473, 388, 76),
+    controller: box(4, 375, 388, 42),
+    rule: box(4, 423, 388, 76),
   },
-  rows: box(25, 94, 342, 300),
+  rows: box(25, 92, 342, 252),
   tallestRow: 82,
   ruler: 31,
   head: { x: 24, radius: 14, textX: 43 },
@@ -200,9 +200,9 @@ const tall: Artboard = {
     { bar: 7, gap: 4, pad: 5, tag: 18 },
   ],
   busX: 10,
-  rail: { x: 384, rest: { x: 294, y: 413 } },
+  rail: { x: 384, rest: { x: 294, y: 362 } },
   request: { width: 196, height: 22 },
-  cluster: { rows: box(4, 98, 388, 300), headWidth: 116 },
+  cluster: { rows: box(4, 98, 388, 250), headWidth: 116 },
 };
 
 /** A short phone, and the room beside a chart. */
@@ -212,13 +212,13 @@ const square: Artboard = {
   cards: {
     producer: box(18, 2, 222, 40),
     consumer: box(246, 2, 146, 40),
-    controller: box(18, 298, 374, 40),
+    controller: box(4, 298, 388, 40),
     rule: box(4, 342, 388, 76),
   },
   rows: box(25, 82, 342, 186),
   ruler: 29,
   densities: [
-    { bar: 11, gap: 5, pad: 5, tag: 18, hasTwoLeaders: true },
+    { bar: 14, gap: 5, pad: 5, tag: 18, hasTwoLeaders: true },
     { bar: 7, gap: 4, pad: 4, tag: 18, hasOneTag: true },
     { bar: 5, gap: 3, pad: 3, tag: 18, hasOneTag: true },
   ],
@@ -252,7 +252,7 @@ const low: Artboard = {
   track: tall.track,
   gutter: tall.gutter,
   densities: [
-    { bar: 11, gap: 5, pad: 5, tag: 18 },
+    { bar: 14, gap: 5, pad: 5, tag: 18 },
     { bar: 6, gap: 3, pad: 4, tag: 18, hasOneTag: true },
     { bar: 4, gap: 2, pad: 3, tag: 18, hasOneTag: true },
   ],
@@ -300,10 +300,27 @@ const plain: Artboard = {
   cluster: { rows: box(16, 18, 508, 304), headWidth: 216 },
 };
 
+/** The same beside a chart on a small screen. */
+const bare: Artboard = {
+  ...tall,
+  cards: null,
+  width: 310,
+  height: 196,
+  rows: box(8, 8, 294, 180),
+  tallestRow: 56,
+  densities: [
+    { bar: 0, gap: 5, pad: 5, tag: 0 },
+    { bar: 0, gap: 3, pad: 3, tag: 0 },
+    { bar: 0, gap: 2, pad: 2, tag: 0 },
+  ],
+  cluster: { rows: box(4, 8, 302, 180), headWidth: 116 },
+};
+
 /** A thumbnail, which has no words. */
 const mini: Artboard = {
   ...plain,
   ...SMALL,
+  densities: bare.densities,
   k: 0.55,
   width: 252,
   height: 146,
@@ -311,15 +328,10 @@ const mini: Artboard = {
   tallestRow: 40,
   head: { x: 20, radius: 11, textX: 40 },
   track: { x: 44, width: 150, slots: 5 },
-  densities: [
-    { bar: 0, gap: 5, pad: 5, tag: 0 },
-    { bar: 0, gap: 3, pad: 3, tag: 0 },
-    { bar: 0, gap: 2, pad: 2, tag: 0 },
-  ],
   cluster: { rows: box(8, 10, 236, 126), headWidth: 40 },
 };
 
-export const ARTBOARDS = { wide, slide, tall, square, half, low, pair, plain, mini };
+export const ARTBOARDS = { wide, slide, tall, square, half, low, pair, plain, bare, mini };
 
 export type ArtboardName = keyof typeof ARTBOARDS;
 
@@ -330,13 +342,16 @@ export function scaleIn(room: Size, { width, height }: Size): number {
   return Math.min(room.width / width, room.height / height);
 }
 
-/** The roomiest artboard whose words stay readable in a room of so many px, or else the one with the largest words. */
-export function artboardFor(room: Size): ArtboardName {
-  const names = (
+/**
+ * The roomiest artboard whose words stay readable in a room of so many px, or else the one with the largest words. `poorer` are
+ * artboards that leave things out, which the caller would rather have than small words.
+ */
+export function artboardFor(room: Size, poorer: readonly ArtboardName[] = []): ArtboardName {
+  const complete: readonly ArtboardName[] =
     room.width >= 1.25 * room.height
       ? ['wide', 'slide', 'pair', 'low', 'square']
-      : ['wide', 'tall', 'square']
-  ) satisfies ArtboardName[];
+      : ['wide', 'tall', 'square'];
+  const names = [...complete, ...poorer];
   const pxOf = (name: ArtboardName): number =>
     ARTBOARDS[name].small * scaleIn(room, ARTBOARDS[name]);
   return (

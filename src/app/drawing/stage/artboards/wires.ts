@@ -63,7 +63,7 @@ export function clientWire(
 }
 
 export function opacityOf({ isAside }: Link): number {
-  return isAside === true ? 0.55 : 1;
+  return isAside === true ? 0.8 : 1;
 }
 
 function signRadius({ art, rows }: Grid): number {

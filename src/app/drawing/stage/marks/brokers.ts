@@ -35,7 +35,7 @@ export const card = plainMark<{ box: Box; tone?: Tone }>(
       cornerOf(box, k),
       tone === 'plain'
         ? { fill: 'card' }
-        : { fill: tone === 'bad' ? 'bad-bg' : 'card', stroke: edgeOf(tone), strokeWidth: 2 * k },
+        : { fill: `${tone}-bg`, stroke: edgeOf(tone), strokeWidth: 2 * k },
     ),
 );
 
