@@ -22,16 +22,35 @@ const VERDICTS_OF: Partial<Record<Highlight, readonly Verdict['kind'][]>> = {
   isr: ['proposesAddition', 'proposesRemoval'],
 };
 
+interface Playing {
+  readonly firstFrame: FrameIndex;
+  readonly highlights: readonly Highlight[];
+}
+
 /**
  * The rule at a frame: that of the step which is under way or has just happened, or else that of the frame's state. Within a step
  * that is `playing`, only what was decided since its first frame counts as recent. A decision about that step's first highlight
  * stays until the step ends, or until another decision about that highlight replaces it. Without such a decision, a loss stays.
  */
-export function ruleAt(
-  track: TrackHandle,
-  frame: Frame,
-  playing?: { readonly firstFrame: FrameIndex; readonly highlights: readonly Highlight[] },
-): Rule {
+export function ruleAt(track: TrackHandle, frame: Frame, playing?: Playing): Rule {
+  const rule = chosenRule(track, frame, playing);
+  if (rule.frame === null || !rule.verdict.kind.startsWith('proposes')) return rule;
+  const proposedAt = rule.frame;
+  for (const step of stepsBack(track.story, frame.index)) {
+    if (step.to <= proposedAt) break;
+    const isAccepted = keyEventsIn(step, track.partition).some(
+      (each) => proposedAt < each.frame && each.frame <= frame.index && accepts(each),
+    );
+    if (isAccepted) return { ...rule, isAccepted };
+  }
+  return rule;
+}
+
+function accepts({ event }: KeyEvent): boolean {
+  return event.type === 'PartitionChanged' && event.cause === 'alterPartition';
+}
+
+function chosenRule(track: TrackHandle, frame: Frame, playing?: Playing): Rule {
   const { firstFrame: from, highlights = [] } = playing ?? {};
   const { index, commandNumber } = frame;
   const isClock = isWait(track.commands[commandNumber - 1]);
@@ -80,10 +99,8 @@ function ruleOfStep(step: StoryStep, partition: PartitionIndex | null): Rule | n
   const keyEvents = keyEventsIn(step, partition);
   const { main } = step;
   // The controller only confirms a proposal. The values that decided it are the leader's.
-  const isConfirmed =
-    main.event.type === 'PartitionChanged' && main.event.cause === 'alterPartition';
   const lead = keyEvents.filter((each) =>
-    isConfirmed ? each.event.type === 'IsrChangeProposed' : each === main,
+    accepts(main) ? each.event.type === 'IsrChangeProposed' : each === main,
   );
   for (const keyEvent of [...lead, ...keyEvents]) {
     const decision = decisionOf(keyEvent);

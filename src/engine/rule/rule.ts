@@ -87,4 +87,6 @@ export interface Rule extends Decision {
   readonly frame: FrameIndex | null;
   /** The partition that the rule is about, which is 0 in a run with one. */
   readonly partition: PartitionIndex;
+  /** Set for a proposal that the controller has accepted since. Its fencing of a broker can make the same change. */
+  readonly isAccepted?: true;
 }

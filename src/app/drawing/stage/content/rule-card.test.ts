@@ -159,3 +159,30 @@ describe('without a leader', () => {
     ]);
   });
 });
+
+test.each([
+  ['reaches the controller', 'slow-follower', undefined, true],
+  [
+    'is blocked, while the controller fences the same follower',
+    'deposed-leader-is-fenced',
+    [
+      { type: 'pause', node: 3 },
+      { type: 'produce', values: ['a'], acks: 'all' },
+      { type: 'advanceClock', ms: 7_500 },
+      { type: 'disconnect', node: 1, peer: 'controller', holds: true },
+      { type: 'advanceClock', ms: 8_000 },
+    ] as Command[],
+    false,
+  ],
+])(
+  'a proposal is called accepted only if it was, when it %s',
+  async (_, id, commands, isAccepted) => {
+    const frames = await framesOf(id, commands && { commands, isFreePlay: true });
+    const removals = frames.filter(
+      ({ rule, view }) => rule.verdict.kind === 'proposesRemoval' && view.partition.isr.length < 3,
+    );
+    const cards = removals.map((frame) => ruleCardOf({ frame, flights: [], isStop: false }, {}));
+    expect(cards).not.toEqual([]);
+    expect(cards.some((card) => card?.who === 'Proposed and accepted')).toBe(isAccepted);
+  },
+);

@@ -108,12 +108,11 @@ function isIdle({ positions, verdict }: Decision): boolean {
 }
 
 /** A proposal can be a deposed leader's, or one that the controller has accepted since. Null for any other decision. */
-function fateOfProposal({ verdict, decider }: Decision, { partition }: FrameView): string | null {
+function fateOfProposal(decision: Decision, { partition }: FrameView): string | null {
+  const { verdict, decider } = decision;
   if (verdict.kind !== 'proposesAddition' && verdict.kind !== 'proposesRemoval') return null;
   if (decider !== partition.leader) return t().formerLeaderProposes(Number(decider));
-  const joins = verdict.kind === 'proposesAddition';
-  const isMade = verdict.brokers.every((broker) => partition.isr.includes(broker) === joins);
-  return isMade ? t().confirmed : null;
+  return 'isAccepted' in decision ? t().confirmed : null;
 }
 
 /** Whether a leader's high watermark has moved on since it was compared. */
