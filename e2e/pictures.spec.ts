@@ -29,6 +29,22 @@ test('a frame is downloaded and copied as PNG @rest', async ({ simulator, page, 
   expect(types).toEqual(['image/png']);
 });
 
+test('a comparison becomes a picture of both runs @rest', async ({ simulator, page }) => {
+  await simulator.open('#/compare/acks-0~acks=all');
+  await page.getByRole('button', { name: 'Export' }).click();
+  await page.getByRole('radio', { name: 'Picture' }).check();
+  const dialog = page.getByRole('dialog');
+  const download = () =>
+    savedFile(page, () => dialog.getByRole('button', { name: 'Download SVG' }).click());
+  const outcome = await download();
+  expect(outcome.match(/>\s*Broker 1\s*</g)).toHaveLength(2);
+  expect(outcome).toMatch(/>\s*acks=all\s*</);
+  expect(outcome).toContain('lost');
+  expect(outcome).not.toMatch(/var\(|foreignObject|class=/);
+  await dialog.getByRole('combobox', { name: 'Step' }).selectOption({ index: 0 });
+  expect(await download()).not.toContain('lost');
+});
+
 test('frames become SVG files and a handout', async ({ simulator, page }) => {
   await test.step('a frame becomes an SVG file, with or without its caption', async () => {
     await simulator.open('#/kafka/dead-follower/0');

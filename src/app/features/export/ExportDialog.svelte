@@ -30,9 +30,7 @@
   }
   const { subject: given, first, onclose }: Props = $props();
   const subject = untrack(() => given);
-  // A picture shows the frame on screen, which only the page's run has.
-  const formats = exportFormats.filter(({ madeAs }) => madeAs !== 'picture' || subject.onScreen);
-  let format = $state.raw(formats.find(({ name }) => name === first) ?? formats[0]);
+  let format = $state.raw(exportFormats.find(({ name }) => name === first) ?? exportFormats[0]);
   const opening = CuedDocument.open(getRunContext().simulator, subject.cues);
   onDestroy(() => void opening.then((document) => document.close()).catch(() => undefined));
 
@@ -56,7 +54,7 @@
     <fieldset>
       <legend class="visually-hidden">{t().formatsName}</legend>
       <div class="cards formats">
-        {#each formats as each (each.name)}
+        {#each exportFormats as each (each.name)}
           <label class="card option">
             <input
               type="radio"

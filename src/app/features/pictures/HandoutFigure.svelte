@@ -33,9 +33,10 @@
     </svg>
   {:else}
     <Slide
-      moment={beforeAnswers(moment, run.questions, cue.kind === 'question' ? cue.question : null)}
-      {charted}
-      scenarioId={run.scenarioId}
+      scene={{
+        ...scene,
+        moment: beforeAnswers(moment, run.questions, cue.kind === 'question' ? cue.question : null),
+      }}
       caption={null}
       theme="light"
       description={

@@ -1,26 +1,27 @@
 <script lang="ts">
+  import type { Scene } from '#cues/scene';
   import { figureWording } from '#present/figure-wording';
   import t from '#texts/cards';
-  import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
   import { tileValue } from '../metrics/layout/tile-text';
-  import type { ChartedTry } from '../try-it/figure-data';
   import TryFigure from '../try-it/TryFigure.svelte';
+  import ComparedFigure from './ComparedFigure.svelte';
   import { slideLayout } from './layout/slide';
   import { PROJECTOR_STAGE } from '#present/layout/audience-view';
 
-  /** One frame as a single SVG that scales to its container. It is only a picture, so nothing in it takes the focus. */
+  /** One frame, or two side by side, as a single SVG that scales to its container. It is only a picture, so nothing in it takes the focus. */
   interface Props {
-    readonly moment: Moment;
-    readonly charted: ChartedTry | null;
-    readonly scenarioId: string | null;
+    readonly scene: Scene;
     readonly caption: string | null;
     readonly theme: 'light' | 'dark';
     /** The picture's accessible name. */
     readonly description: string;
   }
-  const { moment, charted, scenarioId, caption, theme, description }: Props = $props();
-  const metrics = $derived(moment.frame.tiles.map((tile) => t().field(tile.name, tileValue(tile))));
+  const { scene, caption, theme, description }: Props = $props();
+  const { run, moment, charted, compared } = $derived(scene);
+  const metrics = $derived(
+    moment?.frame.tiles.map((tile) => t().field(tile.name, tileValue(tile))),
+  );
   const { width, height, lines } = $derived(slideLayout(caption, metrics));
 </script>
 
@@ -28,10 +29,12 @@
   <div inert>
     <svg viewBox="0 0 {width} {height}" style:aspect-ratio={width / height}>
       <rect {width} {height} fill="var(--stage)" />
-      {#if charted === null}
-        <Stage {moment} {...PROJECTOR_STAGE} {...figureWording(scenarioId)} />
-      {:else}
+      {#if compared !== undefined}
+        <ComparedFigure {...compared} {width} height={PROJECTOR_STAGE.height} />
+      {:else if moment !== undefined && charted !== undefined}
         <TryFigure {...charted} {moment} />
+      {:else if moment !== undefined}
+        <Stage {moment} {...PROJECTOR_STAGE} {...figureWording(run?.scenarioId ?? null)} />
       {/if}
       {#if caption !== null}
         <rect
