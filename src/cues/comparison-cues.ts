@@ -1,6 +1,6 @@
 /** The cues of two runs side by side. */
-import { captionAt, stopsOf, verdictText } from '#app/features/compare/layout/caption';
-import type { Leg } from '#app/run/run-player.svelte.ts';
+import { captionAt, verdictText } from '#app/features/compare/layout/caption';
+import type { Leg } from '#app/run/playable';
 import t from '#texts/present';
 import type { ComparisonInfo, ComparisonSource, StepInfo } from '#worker/protocol/index';
 import type { ComparisonCue } from './cue';
@@ -17,7 +17,9 @@ const UNHURRIED = { pace: 'normal', mostMs: Infinity } as const;
 
 /** A comparison by itself stops at its start, at each step and difference, and at its end. */
 export function comparisonCues(compared: Compared): readonly ComparisonCue[] {
-  const stops = stopsOf(compared.info);
+  const { steps, differences, instants } = compared.info;
+  const events = [...steps, ...differences].map(({ at }) => at);
+  const stops = [...new Set([0, ...events, instants - 1])].sort((a, b) => a - b);
   return stops.map((frame, at) => cueAt(compared, stops[at - 1] ?? 0, frame, UNHURRIED));
 }
 

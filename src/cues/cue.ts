@@ -1,5 +1,5 @@
 // A cue is what one press of Next shows. Whatever plays, presents or exports a document goes through its list of cues.
-import type { Leg } from '#app/run/run-player.svelte.ts';
+import type { Leg } from '#app/run/playable';
 import type { ChartedTry } from '#app/features/try-it/figure-data';
 import type { FrameIndex } from '#core/ids';
 import type { ShownBlock, Slide } from '#lessons/slide';

@@ -1,4 +1,4 @@
-import type { Leg } from '#app/run/run-player.svelte.ts';
+import type { Leg } from '#app/run/playable';
 
 /** Long enough to read the headline of an omitted step. Many of them share `FAST_FORWARD_MS`. */
 const OMITTED_STEP_MS = 2_200;

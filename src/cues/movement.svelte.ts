@@ -1,6 +1,6 @@
 import type { RunContext } from '#app/run/context';
 import { JUST_STARTED, STILL_MS } from '#app/run/pacing';
-import type { Leg } from '#app/run/run-player.svelte.ts';
+import type { Leg } from '#app/run/playable';
 import { SLIDER_MAX, stepSlider } from '#app/run/step-slider';
 import type { Way } from './cue';
 

@@ -4,7 +4,7 @@ import { ComparedMoments, type ComparedMoment } from '#app/features/compare/comp
 import type { ChartedTry } from '#app/features/try-it/figure-data';
 import type { Moment } from '#app/run/moment';
 import { Moments } from '#app/run/moments';
-import type { Leg } from '#app/run/run-player.svelte.ts';
+import type { Leg } from '#app/run/playable';
 import type { Session } from '#app/run/session.svelte.ts';
 import type { FrameIndex, Ms } from '#core/ids';
 import type { ComparisonInfo, RunInfo } from '#worker/protocol/index';

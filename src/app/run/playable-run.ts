@@ -1,3 +1,4 @@
+import { cuesOfRun, framesOfCues } from '#cues/run-cues';
 import { playingMs, type Hurry } from '#engine/playback/transition';
 import { leavesStage } from '#lessons/slide';
 import type { FrameData } from '#worker/protocol/index';
@@ -6,7 +7,7 @@ import type { Playable } from './playable';
 import type { Session } from './session.svelte';
 import { shownSteps } from './shown-steps';
 
-/** Makes a session's run playable. Its stops are the steps of its lesson and of its story, and the lesson's questions. */
+/** Makes a session's run playable. Its stops are its cues: the steps of its lesson and of its story, and the lesson's questions. */
 export class PlayableRun implements Playable {
   readonly leastHoldMs = CAPTION_MS;
 
@@ -33,8 +34,10 @@ export class PlayableRun implements Playable {
   }
 
   get stops(): readonly number[] {
-    const steps = shownSteps(this.session).map(({ frame }) => frame);
-    return [...steps, ...this.questions].sort((a, b) => a - b);
+    const { run } = this.session;
+    if (run === null) return [];
+    const questions = this.asks() ? run.questions : [];
+    return framesOfCues(cuesOfRun({ ...run, steps: shownSteps(this.session), questions }, 0));
   }
 
   get holds(): readonly number[] {

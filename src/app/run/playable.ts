@@ -34,6 +34,16 @@ export interface Playable {
   stillMs?(): number;
 }
 
+/** One part of a playback, which ends at `frame` and has its own pace. Its times are at normal speed. */
+export interface Leg {
+  readonly frame: number;
+  readonly pace: 'normal' | 'fast-forward' | 'rewind';
+  /** The leg's least duration. If its movement is shorter, the last picture stays for the rest of this time. */
+  readonly leastMs: number;
+  /** The leg's greatest duration. A longer movement is sped up to fit. */
+  readonly mostMs: number;
+}
+
 /** The nearest of some ordered frames after or before a position. */
 export function nearestFrame(
   frames: readonly number[],

@@ -4,6 +4,7 @@ import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import { LivePlayback, NEAR_MS, type Discoveries } from './live-playback';
 import { answeringProgress, motionOf } from './motion';
 import { JUST_STARTED, nextPaint, STILL_MS, wait, readingMs } from './pacing';
+import type { Leg } from './playable';
 import { PlayableRun } from './playable-run';
 import { Player, type PlayerOptions } from './player.svelte';
 import type { Prompts } from './prompts.svelte';
@@ -13,16 +14,6 @@ import type { Session } from './session.svelte';
 const REPLAY_MS = 5_000;
 const REPLAY_FRAMES = 200;
 const REPLAY_STILLS = { usual: 40, reducedMotion: 6 };
-
-/** One part of a playback, which ends at `frame` and has its own pace. Its times are at normal speed. */
-export interface Leg {
-  readonly frame: number;
-  readonly pace: 'normal' | 'fast-forward' | 'rewind';
-  /** The leg's least duration. If its movement is shorter, the last picture stays for the rest of this time. */
-  readonly leastMs: number;
-  /** The leg's greatest duration. A longer movement is sped up to fit. */
-  readonly mostMs: number;
-}
 
 interface RunPlayerOptions extends PlayerOptions {
   /** Whether playing and stepping through a lesson stop at questions. */

@@ -18,9 +18,8 @@ interface Played {
 
 /** Loads built-in scenarios and the user's lessons on demand, and caches them. A load that failed is tried again on the next use. */
 export class Scenarios {
-  private readonly cache = new Map<string, Scenario>();
-  /** The language that was chosen when each scenario was loaded. */
-  private readonly languages = new Map<string, Language>();
+  /** Each with the language that was chosen when it was loaded. */
+  private readonly cache = new Map<string, { scenario: Scenario; language: Language }>();
   /** The user's lessons and those from links. */
   readonly lessonStore: LessonStore;
 
@@ -53,28 +52,27 @@ export class Scenarios {
   cached(id: string | null): Scenario | null {
     if (id === null) return null;
     const carrier = carrierOf(id);
-    if (carrier === null) return this.cache.get(id) ?? this.lessonStore.cached(id);
+    if (carrier === null) return this.cache.get(id)?.scenario ?? this.lessonStore.cached(id);
     const carried = this.cached(carrier.id)?.lessons?.[carrier.index];
     return carried === undefined ? null : asUserLesson(carried, id);
   }
 
   /** A scenario by id; null if there is none. Throws a Rejection if it cannot be loaded. */
   async find(id: string | null): Promise<Scenario | null> {
-    if (id !== null && isUserLessonId(id)) {
+    if (id === null) return null;
+    if (isUserLessonId(id)) {
       await this.lessonStore.read(carrierOf(id)?.id ?? id);
       return this.cached(id);
     }
-    const load = id === null ? undefined : (this.loaders.get(id) ?? this.unlisted.get(id));
+    const load = this.loaders.get(id) ?? this.unlisted.get(id);
     if (load === undefined) return null;
     try {
-      const cached = this.cached(id);
+      const cached = this.cache.get(id);
       const { language } = chosen();
       const isCurrent =
-        cached !== null &&
-        (this.loaders.has(cached.id) || this.languages.get(cached.id) === language);
-      const scenario = isCurrent ? cached : await load();
-      this.cache.set(scenario.id, scenario);
-      this.languages.set(scenario.id, language);
+        cached !== undefined && (this.loaders.has(id) || cached.language === language);
+      const scenario = isCurrent ? cached.scenario : await load();
+      this.cache.set(scenario.id, { scenario, language });
       return scenario;
     } catch {
       throw scenarioNotLoaded();

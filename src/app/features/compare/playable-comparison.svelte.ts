@@ -1,4 +1,5 @@
 import { untrack } from 'svelte';
+import { comparisonCues } from '#cues/comparison-cues';
 import { mapPair, type Pair } from '#engine/comparison/axis';
 import type { ComparisonInfo, ComparisonSource } from '#worker/protocol/index';
 import { PacedCaption } from '../../run/paced-caption.svelte';
@@ -8,7 +9,6 @@ import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import { clamp } from '../../ui/layout/geometry';
 import { ComparedMoments, type ComparedMoment } from './compared-moments';
-import { stopsOf } from './layout/caption';
 
 /** Two runs on one playhead, whose frames are their shared instants. Play pauses at each difference. */
 export class PlayableComparison implements Playable {
@@ -57,7 +57,8 @@ export class PlayableComparison implements Playable {
   }
 
   get stops(): readonly number[] {
-    return this.info === null ? [] : stopsOf(this.info);
+    const { source, info } = this;
+    return info === null ? [] : comparisonCues({ source, info }).map(({ frame }) => frame);
   }
 
   get holds(): readonly number[] {

@@ -1,5 +1,6 @@
 import { CHAPTER_LESSONS } from '#content/chapter';
 import { COURSE_PARTS, partOf } from '#content/course/order';
+import { partsOf, partTowards, type Part } from '#cues/parts';
 import { TRY_LABEL } from '#input/try-position';
 import { isOwnLessonId, isUserLessonId } from '#lessons/user-lesson';
 import t from '#texts/lesson-ending';
@@ -8,7 +9,7 @@ import { isOwn, tryItOf } from '#worker/protocol/run-kind';
 import { ENTRY_LOOKS } from '../../drawing';
 import type { ActiveExercise } from '../../run/active-exercise.svelte';
 import type { RunContext } from '../../run/context';
-import type { StoryLink } from '../story/story-entry';
+import type { StoryButton, StoryLink } from '../story/story-entry';
 
 /** The way through the end of a lesson: its Try it, the takeaway, the challenge, and then the next lesson. These are several runs. */
 export class LessonEnding {
@@ -66,18 +67,18 @@ export class LessonEnding {
   /** The story's lines for the parts of the lesson that are not on screen. */
   readonly links: readonly StoryLink[] = $derived.by(() => {
     const { run } = this.context.session;
-    const takeaway = { name: t().takeawayLine, open: this.openTakeaway };
-    if (run?.kind === 'tryIt') return run.tryIt.hasConclusion ? [takeaway] : [];
-    const isAtTakeaway = this.part === 'takeaway';
-    const look = isAtTakeaway ? ENTRY_LOOKS.tryIt : undefined;
+    const look = this.part === 'takeaway' ? ENTRY_LOOKS.tryIt : undefined;
+    const lines = {
+      steps: [],
+      tryIt: [{ name: t().tryItLine, look, open: this.open.tryIt }],
+      takeaway: [{ name: t().takeawayLine, open: this.open.takeaway }],
+    };
+    const others = run === null ? [] : partsOf(run).filter((part) => part !== this.shownPart);
+    const hasChallenge = run?.kind !== 'tryIt' && this.conclusion?.hasChallenge === true;
     return [
-      run?.hasTryIt === true && { name: t().tryItLine, look, open: this.openTryIt },
-      this.conclusion !== null && !isAtTakeaway && takeaway,
-      this.conclusion?.hasChallenge === true && {
-        name: t().challengeLine,
-        open: this.startChallenge,
-      },
-    ].filter((link) => link !== false);
+      ...others.flatMap((part) => lines[part]),
+      ...(hasChallenge ? [{ name: t().challengeLine, open: this.startChallenge }] : []),
+    ];
   });
 
   /** The id of the following lesson; null after the last one of a part, and outside the course. */
@@ -115,17 +116,29 @@ export class LessonEnding {
     else this.context.runs.openScenario(this.nextLessonId);
   };
 
-  readonly openTryIt = (): void => {
-    this.context.runs.openScenario(this.scenarioId, TRY_LABEL);
+  /** Opens a part of the lesson. Its steps open at their end. */
+  readonly open: Readonly<Record<Part, () => void>> = {
+    steps: () => {
+      this.openEnd(false);
+    },
+    tryIt: () => {
+      this.context.runs.openScenario(this.scenarioId, TRY_LABEL);
+    },
+    takeaway: () => {
+      this.openEnd(true);
+    },
   };
 
-  readonly openLastStep = (): void => {
-    this.openEnd(false);
-  };
-
-  readonly openTakeaway = (): void => {
-    this.openEnd(true);
-  };
+  /** Back or Next, if it leads to another part of the lesson. */
+  buttonTowards(direction: -1 | 1): StoryButton | undefined {
+    const { run } = this.context.session;
+    const { shownPart } = this;
+    const part = run === null ? undefined : partTowards(run, shownPart, direction);
+    if (part === undefined || (shownPart === 'steps' && !this.atLastStep)) return undefined;
+    const perform = this.open[part];
+    if (direction === -1) return { label: t().backButton, perform };
+    return { label: part === 'tryIt' ? t().tryIt : t().nextButton, perform, isPrimary: true };
+  }
 
   readonly startChallenge = (): void => {
     const { session, player } = this.context;
@@ -138,6 +151,11 @@ export class LessonEnding {
     };
     void session.open({ type: 'openScenario', scenarioId, at: conclusion.startsAt }, { onshown });
   };
+
+  private get shownPart(): Part {
+    if (this.context.session.run?.kind === 'tryIt') return 'tryIt';
+    return this.part === 'takeaway' ? 'takeaway' : 'steps';
+  }
 
   private get coursePart() {
     return partOf(this.scenarioId) ?? COURSE_PARTS[0];

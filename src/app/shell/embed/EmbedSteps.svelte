@@ -1,20 +1,24 @@
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
+  import { partTowards } from '#cues/parts';
+  import { framesOfCues } from '#cues/run-cues';
   import { TRY_LABEL } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
-  import { isOwn } from '#worker/protocol/run-kind';
   import t from '#texts/embed';
   import { getRunContext } from '../../run/context';
   import lessonEnding from '#texts/lesson-ending';
   import type { Embedding } from './embedding.svelte';
-  import { framesOfCues, stopNumber } from './stops';
 
   /** Back, "3 of 9" and Next. A lesson's Try it comes after its last step. */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
   const { session, player, prompts } = getRunContext();
 
   const stops = $derived(framesOfCues(embedding.scene.cues));
+  /** The stop that the playhead is at or on the way to. Frames after the last stop belong to it. */
+  const number = $derived(
+    stops.findIndex((frame) => frame >= session.position) + 1 || stops.length,
+  );
   const atStart = $derived(
     run.kind !== 'tryIt' && session.position === stops[0] && !prompts.excursion?.hasMore(-1),
   );
@@ -25,8 +29,7 @@
   const isTryItNext = $derived(
     !hasStepsLeft &&
       run.kind !== 'tryIt' &&
-      run.hasTryIt &&
-      !isOwn(run) &&
+      partTowards(run, 'steps', 1) === 'tryIt' &&
       embedding.offersTryIt &&
       embedding.has('stage'),
   );
@@ -48,9 +51,7 @@
     {lessonEnding().backButton}
   </button>
   <p role="status" data-testid="step-counter">
-    {run.kind !== 'tryIt'
-      ? t().stepCounter(stopNumber(stops, session.position), stops.length)
-      : lessonEnding().tryIt}
+    {run.kind !== 'tryIt' ? t().stepCounter(number, stops.length) : lessonEnding().tryIt}
   </p>
   <button
     type="button"

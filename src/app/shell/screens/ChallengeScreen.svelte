@@ -28,7 +28,7 @@
   const back: StoryButton = $derived(
     isAttempt
       ? { label: t().tryAgainButton, perform: ending.startChallenge }
-      : { label: t().backButton, perform: ending.openTakeaway },
+      : { label: t().backButton, perform: ending.open.takeaway },
   );
   const next: StoryButton = $derived(
     isAttempt && run.capabilities.network && !isSolved

@@ -23,26 +23,17 @@
   /** A verdict and its step need all of a compact column. The control still glows on the stage. */
   const isCrowded = $derived(compact.current && prompts.judged !== null);
 
-  const back: StoryButton | undefined = $derived(
-    isAtTakeaway
-      ? { label: t().backButton, perform: run.hasTryIt ? ending.openTryIt : ending.openLastStep }
-      : undefined,
-  );
   const next: StoryButton | undefined = $derived.by(() => {
+    if (!isAtTakeaway) return ending.buttonTowards(1);
     const primary = (label: string, perform: () => void) => ({ label, perform, isPrimary: true });
-    if (isAtTakeaway) {
-      const unsolved = ending.exercises.find(({ solvedBy }) => solvedBy === null);
-      if (unsolved !== undefined)
-        return primary(t().exerciseButton(unsolved.number), () => {
-          dialogs.open({ kind: 'exercise', exerciseId: unsolved.id });
-        });
-      return run.conclusion?.hasChallenge === true
-        ? primary(t().challengeButton, ending.startChallenge)
-        : primary(ending.leaveLabel, ending.leave);
-    }
-    if (!ending.atLastStep) return undefined;
-    if (run.hasTryIt) return primary(t().tryIt, ending.openTryIt);
-    return run.conclusion === null ? undefined : primary(t().nextButton, ending.openTakeaway);
+    const unsolved = ending.exercises.find(({ solvedBy }) => solvedBy === null);
+    if (unsolved !== undefined)
+      return primary(t().exerciseButton(unsolved.number), () => {
+        dialogs.open({ kind: 'exercise', exerciseId: unsolved.id });
+      });
+    return run.conclusion?.hasChallenge === true
+      ? primary(t().challengeButton, ending.startChallenge)
+      : primary(ending.leaveLabel, ending.leave);
   });
 </script>
 
@@ -51,7 +42,7 @@
 <SideColumn
   {run}
   {inspector}
-  {back}
+  back={ending.buttonTowards(-1)}
   {next}
   entry={isAtTakeaway ? { look: ENTRY_LOOKS.takeaway, body: takeaway } : undefined}
   links={ending.links}

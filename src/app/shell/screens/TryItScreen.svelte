@@ -1,5 +1,4 @@
 <script lang="ts">
-  import t from '#texts/lesson-ending';
   import { ENTRY_LOOKS } from '../../drawing';
   import { editing } from '../../features/editor/editing.svelte';
   import StepCaption from '../../features/story/StepCaption.svelte';
@@ -36,12 +35,8 @@
   entry={{ look: ENTRY_LOOKS.tryIt, body, isWide: true }}
   links={ending.links}
   alerts="invariants"
-  back={{ label: t().backButton, perform: ending.openLastStep }}
-  next={
-    run.tryIt.hasConclusion
-      ? { label: t().nextButton, isPrimary: true, perform: ending.openTakeaway }
-      : undefined
-  }
+  back={ending.buttonTowards(-1)}
+  next={ending.buttonTowards(1)}
 >
   {#snippet head()}<LessonHead {run} />{/snippet}
 </SideColumn>

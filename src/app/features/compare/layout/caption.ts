@@ -52,12 +52,6 @@ export function timeText(info: ComparisonInfo, index: number, elapsedMs: number 
   return elapsedMs === null ? (stepAt(info, index)?.name ?? '') : clockText(elapsedMs, false);
 }
 
-/** Where a presentation or video stops: at the start, at each step and difference, and at the end. */
-export function stopsOf({ steps, differences, instants }: ComparisonInfo): readonly number[] {
-  const stops = [0, ...[...steps, ...differences].map(({ at }) => at), instants - 1];
-  return [...new Set(stops)].sort((a, b) => a - b);
-}
-
 function stepAt({ steps }: ComparisonInfo, index: number) {
   return steps.find(({ at }) => at >= index);
 }
