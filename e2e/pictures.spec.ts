@@ -36,12 +36,15 @@ test('a comparison becomes a picture of both runs @rest', async ({ simulator, pa
   const dialog = page.getByRole('dialog');
   const download = () =>
     savedFile(page, () => dialog.getByRole('button', { name: 'Download SVG' }).click());
+  const step = dialog.getByRole('combobox', { name: 'Step' });
+  await expect(step.locator('option:checked')).toContainText('The write of “a” gets no response');
+  await step.press('End');
   const outcome = await download();
   expect(outcome.match(/>\s*Broker 1\s*</g)).toHaveLength(2);
   expect(outcome).toMatch(/>\s*acks=all\s*</);
-  expect(outcome).toContain('lost');
+  expect(outcome).toContain('2 records lost');
   expect(outcome).not.toMatch(/var\(|foreignObject|class=/);
-  await dialog.getByRole('combobox', { name: 'Step' }).selectOption({ index: 0 });
+  await step.selectOption({ index: 0 });
   expect(await download()).not.toContain('lost');
 });
 

@@ -223,3 +223,19 @@ test.each([1, 2, 5, 20])(
     expect(moment?.frame.rule.verdict).toEqual({ kind: 'lost', count: 1 });
   },
 );
+
+test('a step that truncates a log rests on that, although the broker has rejoined since', async () => {
+  const returns = block(
+    'run',
+    'produce b',
+    'reconnect 1',
+    'start 1',
+    'wait until truncation',
+    'wait 1s',
+  );
+  const document = await documentOf(`${LOSS}## Returns\n${returns}`);
+  const cue = defined(document.cues.at(-1));
+  const { moment } = await sceneLoader(document.session, cue)(cue.anchor);
+  expect(moment?.frame.view.partition.isr).toContain(1);
+  expect(moment?.frame.rule.verdict.kind).toBe('truncates');
+});

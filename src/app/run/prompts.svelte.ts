@@ -7,6 +7,7 @@ import type { Session } from './session.svelte';
 
 /** The cues of the step that covers the stage, which `cues/excursion.svelte.ts` plays. */
 export interface Excursion {
+  readonly cue: { readonly key: string } | undefined;
   readonly caption: string;
   /** What stands above the caption, such as the answer to a question. */
   readonly lead: string | undefined;

@@ -38,6 +38,9 @@
     const near = isDragging ? undefined : differences.find((at) => Math.abs(x(at) - clientX) < 8);
     player.seek(near ?? Math.round(x.invert(clientX)));
   }
+  const hasNext = $derived(
+    differences.some((at) => at > index || (at === index && !moment.isAtRest)),
+  );
 </script>
 
 {#snippet frameButton(direction: -1 | 1, name: string)}
@@ -81,8 +84,8 @@
       </button>
       <button
         type="button"
-        class="primary"
-        aria-disabled={!differences.some((at) => at > index || (at === index && !moment.isAtRest))}
+        class={{ primary: hasNext }}
+        aria-disabled={!hasNext}
         onclick={() => {
           comparison.jumpToDifference(1);
         }}

@@ -23,6 +23,8 @@ export interface Exportable {
   readonly handout: string;
   /** Set if it is the page's run. `step` is the one at the playhead. */
   readonly onScreen?: { readonly run: RunInfo; readonly step: StepInfo | null };
+  /** Set if it is the comparison on screen, to the position of its playhead. */
+  readonly instant?: number;
 }
 
 /** What the dialog gives the panel of each format. */
@@ -61,11 +63,12 @@ export async function talkToExport(session: Session, id: string): Promise<Export
 export function comparisonToExport(
   session: Session,
   { route, source }: { route: ContentRoute; source: ComparisonSource },
-  { title }: ComparisonInfo,
+  { title, opensAt }: ComparisonInfo,
 ): Exportable {
   return {
     fileName: comparisonFileName(source),
     cues: { comparison: source },
+    instant: route.at ?? opensAt,
     saved: () => subjectOfComparison(session, route, title),
     handout: `#/handout/${route.page}~${route.id ?? ''}`,
   };

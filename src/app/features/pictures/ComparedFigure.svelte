@@ -18,14 +18,26 @@
   const { info, moment, width, height }: Props = $props();
   const MARGIN = 48;
   const half = $derived(width / 2);
+  /** At the end, each name is followed by its run's worst harm. */
+  const heads = $derived(
+    info.sides.map(({ name, harms: [harm] }) => ({
+      name,
+      harm: moment.index === info.instants - 1 ? harm : undefined,
+    })),
+  );
   const widest = $derived(
-    Math.max(...info.sides.map(({ name }) => textWidth(name, { size: 1, bold: true, snug: true }))),
+    Math.max(
+      ...heads.map(({ name, harm }) =>
+        textWidth(`${name} · ${harm?.text ?? ''}`, { size: 1, bold: true, snug: true }),
+      ),
+    ),
   );
   const size = $derived(Math.min(24, (half - MARGIN) / widest));
 </script>
 
 <path d="M{half} 0v{height}" stroke="var(--socket)" />
 {#each [0, 1] as const as side (side)}
+  {const harm = $derived(heads[side]?.harm)}
   <text
     x={(side + 0.5) * half}
     y={0.8 * SLIDE_NAME_HEIGHT}
@@ -35,6 +47,7 @@
     fill="var(--ink)"
   >
     {info.sides[side].name}
+    {#if harm !== undefined}· <tspan fill="var(--{harm.tone})">{harm.text}</tspan>{/if}
   </text>
   <g transform="translate({side * half} {SLIDE_NAME_HEIGHT})">
     <ComparedStage

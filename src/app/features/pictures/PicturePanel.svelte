@@ -28,7 +28,13 @@
     if (covering === undefined) return [frameOnScreen(context, onScreen.run, closed.signal)];
     return stepsAtRest(cued, fileName, covering.slide === undefined ? covering.label : undefined);
   });
-  let at = $state(choices.length - 1);
+  const shownAt = choices.findIndex(
+    ({ place }) =>
+      place !== undefined &&
+      (place.key === context.prompts.excursion?.cue?.key ||
+        place.frame >= (subject.instant ?? Infinity)),
+  );
+  let at = $state(shownAt === -1 ? choices.length - 1 : shownAt);
   const chosen = $derived(choices[at]);
   let hasCaption = $state(readSaved(CAPTION_SETTING) !== 'off');
   let isDark = $state(getComputedStyle(document.documentElement).colorScheme === 'dark');

@@ -11,6 +11,8 @@ import { Moments } from '../../run/moments';
 import { chartedTry } from '../try-it/figure-data';
 
 export interface PictureChoice {
+  /** The cue's key, and its frame or instant. The frame on screen has neither. */
+  readonly place?: { readonly key: string; readonly frame: number };
   readonly name: string;
   readonly caption: string;
   /** Without an extension. */
@@ -51,7 +53,9 @@ export function stepsAtRest(
     .flatMap((cue) => (cue.kind === 'step' || cue.kind === 'comparison' ? cue : []))
     .filter((cue) => label === undefined || cue.label === label)
     .map((cue, at) => ({
-      name: cue.name,
+      place: cue,
+      // A replay has its step's name at its first difference too.
+      name: cue.kind === 'comparison' && !cue.isOutcome ? cue.text || cue.name : cue.name,
       caption: paragraph([cue.text ?? cue.name, ...('tradeOff' in cue ? [cue.tradeOff] : [])]),
       fileName: `${fileName}-${label === undefined ? '' : `${label}-`}${at + 1}`,
       load: () => sceneLoader(session, cue)(cue.frame),

@@ -21,6 +21,9 @@ import type { Script } from './script-shape';
 /** A step with more frames than this counts as long, without adding up its playing time. */
 const MEASURED_FRAMES_MAX = 40;
 
+/** An author's step is about the first of these that happens in it, whatever follows. */
+const HARMS = ['loss', 'duplicate', 'truncation'] as const;
+
 /** The frames from one stop to the next: those after `after`, up to and including `to`. */
 interface Way {
   readonly after: FrameIndex;
@@ -63,7 +66,7 @@ export function withStory(
     const isOpen = stop.frame >= directedFrom && stop.named.topics === undefined;
     // The stop may be up to two frames after the step, because splitting a clock command adds a frame.
     const step =
-      steps.findLast(({ main }) => main.kind === 'loss') ??
+      HARMS.map((kind) => steps.findLast(({ main }) => main.kind === kind)).find(Boolean) ??
       steps.findLast(({ to }) => stop.frame - to <= 2);
     return isOpen && step !== undefined
       ? { ...stop, named: { ...stop.named, ...subjectOf(step) } }

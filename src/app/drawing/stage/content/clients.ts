@@ -203,9 +203,13 @@ export function producerCard(frame: FrameData): ListCard {
   const open = newestFirst.filter(({ tone }) => tone === 'warn' || tone === 'bad');
   const acknowledged = newestFirst.filter(({ tone }) => tone === 'ok').slice(0, 1);
   const [producer] = producers;
-  const acks = producer?.settings['acks'] ?? produceRequests.promises.at(-1)?.acks;
+  const { promises } = produceRequests;
+  const acks = producer?.settings['acks'] ?? promises.at(-1)?.acks;
+  // A later write's acks alone would seem to be that of the lost writes too.
+  const ofLost = promises.find(isMissing)?.acks ?? acks;
+  const setting = `acks=${String(ofLost) === String(acks) ? '' : `${ofLost}→`}${acks}`;
   const facts = [
-    ...(acks === undefined || !isIntroduced(frame, 'isr') ? [] : [`acks=${acks}`]),
+    ...(acks === undefined || !isIntroduced(frame, 'isr') ? [] : [setting]),
     ...(producer?.intervalMs ? [t().rate(seconds(producer.intervalMs))] : []),
   ];
   const waitedFor = produceRequests.promises.flatMap(({ status, broker }) =>

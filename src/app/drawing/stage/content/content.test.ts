@@ -5,6 +5,7 @@ import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import type { FrameData } from '#worker/protocol/index';
 import { framesOf, sandboxFrames, stepsIn } from '../testing/frames';
+import { producerCard } from './clients';
 import { contentOf } from './partition';
 
 const contentAt = (frame: FrameData) =>
@@ -111,4 +112,11 @@ test('in random runs, the producer waits for the ISR only with records that a br
       .map(({ chip }) => values.includes(chip.split(/[,–]/).at(-1) ?? ''));
   });
   expect(new Set(isStored)).toEqual(new Set([true]));
+});
+
+test('the producer’s card never puts a loss under the acks of a later write', async () => {
+  const cards = stepsIn(await framesOf('log-truncation')).map(producerCard);
+  const withLoss = cards.filter(({ lines }) => lines.some(({ isLost }) => isLost));
+  expect(withLoss.at(-1)?.subtitle).toBe('acks=1→all');
+  for (const { subtitle } of withLoss) expect(subtitle).toMatch(/^acks=1/);
 });
