@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getRunContext } from '#app/run/context';
+  import { leavesStage } from '#lessons/slide';
   import CuePicture from './CuePicture.svelte';
   import { ExcursionPlayer } from './excursion.svelte';
 
@@ -10,6 +11,8 @@
   const excursion = new ExcursionPlayer(context);
   const runId = $derived(session.run?.runId);
   const language = $derived(session.run?.language);
+  /** The editor can change a slide, a replay or an include without changing the run. */
+  const written = $derived(JSON.stringify(session.run?.steps.filter(leavesStage)));
   let width = $state(0);
   let height = $state(0);
 
@@ -19,6 +22,7 @@
   });
   $effect(() => {
     language;
+    written;
     const id = runId;
     return id === undefined ? undefined : untrack(() => excursion.open(id));
   });

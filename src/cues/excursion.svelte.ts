@@ -26,7 +26,10 @@ export class ExcursionPlayer implements Excursion {
   );
 
   constructor(
-    private readonly context: Pick<RunContext, 'simulator' | 'session' | 'player' | 'prompts'>,
+    private readonly context: Pick<
+      RunContext,
+      'simulator' | 'session' | 'player' | 'prompts' | 'commands'
+    >,
   ) {
     this.inset = new Inset(context);
   }
@@ -78,13 +81,13 @@ export class ExcursionPlayer implements Excursion {
     };
   }
 
-  /** Runs in an effect. A step that is reached from behind shows its last cue. */
+  /** Runs in an effect. A step that is reached from behind, or in the editor, shows its last cue. */
   readonly followPlayhead = (): void => {
     const { step, document } = this;
     const { index } = this.context.session;
     if (document === null) return;
     untrack(() => {
-      const isForward = index >= this.lastIndex;
+      const isForward = index >= this.lastIndex && this.context.commands.insert === null;
       const cues = document.cues.filter(({ anchor }) => anchor === step?.frame);
       const cue = isForward ? cues[0] : cues.at(-1);
       if (cue === undefined) this.inset.clear();

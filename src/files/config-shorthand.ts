@@ -11,7 +11,7 @@ import { foldName, likelyName, matchingName } from './names';
 import { fieldOf, normalize, readField, withoutField } from './normalize';
 
 /** Kafka's settings whose fields are in `config` itself. Their names differ only in separators. */
-const COMMON_SETTINGS = [
+export const COMMON_SETTINGS = [
   'min.insync.replicas',
   'replica.lag.time.max.ms',
   'replica.fetch.max.bytes',

@@ -4,6 +4,7 @@ import { translated } from '#i18n/texts';
 import type { FileError } from './file-error';
 import { positionOfField } from './json';
 import { isMarkdown } from './markdown/is-markdown';
+import type { Document } from './markdown/read';
 import { locate, readAs, type Source } from './read-file';
 
 /** A lesson, and where its parts are in its file. A field is a path as in JSON, such as `steps[2].command`. */
@@ -29,9 +30,10 @@ export async function readLessonFile(source: Source): Promise<LessonFile> {
       locate: (error) => locate(error, text),
     };
   }
-  const { lesson, lines, notice } = (await translated(import('./markdown/read'))).readMarkdown(
-    source,
-  );
+  return markdownFile((await translated(import('./markdown/read'))).readMarkdown(source));
+}
+
+export function markdownFile({ lesson, lines, notice }: Document): LessonFile {
   return {
     lesson,
     isMarkdown: true,

@@ -2,7 +2,6 @@
 import { lessonStepsOf } from './check';
 import { without } from './edit';
 import type { LessonStep, Scenario } from './scenario';
-import { leavesStage } from './slide';
 
 export function withEachStep(lesson: Scenario, change: (step: LessonStep) => LessonStep): Scenario {
   return {
@@ -20,15 +19,6 @@ export function withUsedPictures(lesson: Scenario): Scenario {
   const pictures = Object.entries(lesson.pictures ?? {}).filter(([name]) => used.includes(name));
   if (pictures.length === 0) return without(lesson, 'pictures');
   return { ...lesson, pictures: Object.fromEntries(pictures) };
-}
-
-/** Whether it has more than commands with their captions and questions. */
-export function hasTalkParts(lesson: Scenario): boolean {
-  const { start, steps, unplaced = [], pictures, lessons } = lesson;
-  const all = [start, ...[...steps, ...unplaced].flatMap(({ beat }) => beat ?? [])];
-  const hasParts = (step: LessonStep) =>
-    leavesStage(step) || (step.blocks ?? step.notes) !== undefined;
-  return (pictures ?? lessons) !== undefined || all.some(hasParts);
 }
 
 /** Whether it is written to be presented: it begins with a slide, or includes steps of other scenarios. */

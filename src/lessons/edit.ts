@@ -1,9 +1,6 @@
 import { isLive, type Command } from '#core/command';
 import type { Ms, CommandNumber } from '#core/ids';
-import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
-import type { NamedSubject } from '#core/subject';
-import type { LessonStep, Question, Scenario } from './scenario';
-import type { TryIt } from './try-it/try-it';
+import type { LessonStep, Scenario } from './scenario';
 
 /** Changes to a lesson. Each returns a new lesson. Command 0 is the opening, so `steps[0]` has command 1. */
 
@@ -14,10 +11,6 @@ export interface Cut {
   readonly commandNumber: CommandNumber;
   /** The time into the command, and how many messages and timers of the last ms come before the point. */
   readonly inside: { readonly ms: Ms; readonly stopAfter?: number } | null;
-}
-
-export function stepAt(lesson: Scenario, commandNumber: CommandNumber): LessonStep | undefined {
-  return commandNumber === 0 ? lesson.start : lesson.steps[commandNumber - 1]?.beat;
 }
 
 /**
@@ -53,129 +46,14 @@ export function freeLabel(lesson: Scenario): string {
   return `step-${Math.max(0, ...used.map(([, number]) => Number(number))) + 1}`;
 }
 
+/** The lesson with a step that ends after a command, which is not command 0. */
 export function withStep(
   lesson: Scenario,
   commandNumber: CommandNumber,
-  step: LessonStep,
+  beat: LessonStep,
 ): Scenario {
-  return commandNumber === 0
-    ? { ...lesson, start: step }
-    : change(lesson, commandNumber, (old) => ({ ...old, beat: step }));
-}
-
-/** An empty list makes that part of the subject automatic. */
-export function withSubject(
-  lesson: Scenario,
-  commandNumber: CommandNumber,
-  { topics = [], brokers = [], metrics = [] }: NamedSubject,
-): Scenario {
-  const step = stepAt(lesson, commandNumber);
-  if (step === undefined) return lesson;
-  const named = Object.entries({ topics, brokers, metrics }).filter(([, list]) => list.length > 0);
-  const subject: NamedSubject = Object.fromEntries(named);
-  return withStep(
-    lesson,
-    commandNumber,
-    named.length === 0 ? without(step, 'subject') : { ...step, subject },
-  );
-}
-
-/** Null removes the question. */
-export function withQuestion(
-  lesson: Scenario,
-  commandNumber: CommandNumber,
-  question: Question | null,
-): Scenario {
-  return change(lesson, commandNumber, (old) =>
-    question === null ? without(old, 'question') : { ...old, question },
-  );
-}
-
-/** Removes a step's caption and question. Its command stays. */
-export function unmark(lesson: Scenario, commandNumber: CommandNumber): Scenario {
-  return change(lesson, commandNumber, ({ command }) => ({ command }));
-}
-
-export function withCommand(
-  lesson: Scenario,
-  commandNumber: CommandNumber,
-  command: Command,
-): Scenario {
-  return change(lesson, commandNumber, (old) => ({ ...old, command }));
-}
-
-/** The command becomes command `cut.commandNumber + 1`. */
-export function insertCommand(lesson: Scenario, cut: Cut, command: Command): Scenario {
-  const split = splitAt(lesson, cut);
-  return { ...split, steps: split.steps.toSpliced(cut.commandNumber, 0, { command }) };
-}
-
-/** Removes a command. Its caption and its question are kept in `unplaced`. */
-export function removeCommand(lesson: Scenario, commandNumber: CommandNumber): Scenario {
-  const removed = lesson.steps[commandNumber - 1];
-  if (removed === undefined) return lesson;
-  const shorter = { ...lesson, steps: lesson.steps.toSpliced(commandNumber - 1, 1) };
-  if (removed.beat === undefined && removed.question === undefined) return shorter;
-  return { ...shorter, unplaced: [...(lesson.unplaced ?? []), without(removed, 'command')] };
-}
-
-/** Gives an unplaced caption and question to a command that has neither. */
-export function place(lesson: Scenario, index: number, commandNumber: CommandNumber): Scenario {
-  const narration = lesson.unplaced?.[index];
-  return discardUnplaced(
-    change(lesson, commandNumber, (old) => ({ ...old, ...narration })),
-    index,
-  );
-}
-
-export function discardUnplaced(lesson: Scenario, index: number): Scenario {
-  const unplaced = lesson.unplaced?.toSpliced(index, 1) ?? [];
-  return unplaced.length === 0 ? without(lesson, 'unplaced') : { ...lesson, unplaced };
-}
-
-/** Makes command `from`, with its caption and question, command `to`. */
-export function moveCommand(lesson: Scenario, from: CommandNumber, to: CommandNumber): Scenario {
-  const moved = lesson.steps[from - 1];
-  if (moved === undefined || to < 1 || to > lesson.steps.length) return lesson;
-  return { ...lesson, steps: lesson.steps.toSpliced(from - 1, 1).toSpliced(to - 1, 0, moved) };
-}
-
-/**
- * Moves a command to another time, and leaves the other commands at theirs. `endsMs` has the time at which each command
- * ends, starting with the opening. A time after the end of the run extends the run, by at most one clock command.
- */
-export function moveToTime(
-  lesson: Scenario,
-  from: CommandNumber,
-  { atMs, endsMs }: { atMs: Ms; endsMs: readonly Ms[] },
-): { readonly lesson: Scenario; readonly commandNumber: CommandNumber } {
-  // After everything else that happens at that time.
-  const previous = Math.max(
-    0,
-    endsMs.findLastIndex((endMs) => endMs <= atMs),
-  );
-  const ms = Math.min(atMs - (endsMs[previous] ?? 0), CLUSTER_COMMAND_MS_MAX);
-  let split = lesson;
-  if (ms > 0 && previous < lesson.steps.length) {
-    split = splitAt(lesson, { commandNumber: previous + 1, inside: { ms } });
-  } else if (ms > 0) {
-    split = insertCommand(
-      lesson,
-      { commandNumber: previous, inside: null },
-      { type: 'advanceClock', ms },
-    );
-  }
-  const added = split === lesson ? 0 : 1;
-  const commandNumber = previous + added + (from > previous ? 1 : 0);
-  return {
-    lesson: moveCommand(split, from > previous ? from + added : from, commandNumber),
-    commandNumber,
-  };
-}
-
-/** A lesson without a Try it stays as it is. */
-export function withTryIt(lesson: Scenario, changed: (old: TryIt) => TryIt): Scenario {
-  return lesson.tryIt === undefined ? lesson : { ...lesson, tryIt: changed(lesson.tryIt) };
+  const steps = lesson.steps.map((old, at) => (at + 1 === commandNumber ? { ...old, beat } : old));
+  return { ...lesson, steps };
 }
 
 /** An object without one of its fields. */
@@ -187,15 +65,4 @@ export function without<Value extends object, Key extends keyof Value>(
     Value,
     Key
   >;
-}
-
-function change(
-  lesson: Scenario,
-  commandNumber: CommandNumber,
-  changed: (old: LessonCommand) => LessonCommand,
-): Scenario {
-  return {
-    ...lesson,
-    steps: lesson.steps.map((old, index) => (index + 1 === commandNumber ? changed(old) : old)),
-  };
 }

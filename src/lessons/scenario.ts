@@ -2,7 +2,7 @@
 import type { LESSON_PARTS, lessonSchema } from './lesson-schema';
 import type { Output } from './schema/common';
 
-export { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './lesson-names';
+export { CHAPTERS, PARTITION_COUNTS } from './lesson-names';
 
 /**
  * A lesson: a configuration, commands, and captions at its steps ({@link LessonStep}). What it expects is checked when it runs; the

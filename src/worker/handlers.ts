@@ -37,6 +37,7 @@ import { loaded } from './validation/rejection';
 
 // These chunks are loaded on demand, because a lesson's first frame needs none of them.
 const lessons = () => loaded(import('./lessons/requests'));
+const editor = () => loaded(import('./editor/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
 const home = () => loaded(import('./home/requests'));
 const essay = () => loaded(import('./essay/requests'));
@@ -192,18 +193,16 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   removeServedLessons: lazy(async () => (await lessons()).removeServedLessons),
   lessonFromOpenRun: lazy(async () => (await lessons()).lessonFromOpenRun),
   copyLesson: lazy(async () => (await lessons()).copyLesson),
-  loadLesson: lazy(async () => (await lessons()).loadLesson),
-  saveLesson: lazy(async () => (await lessons()).saveLesson),
-  checkLesson: lazy(async () => (await lessons()).checkLesson),
+  newLesson: lazy(async () => (await lessons()).newLesson),
   renameLesson: lazy(async () => (await lessons()).renameLesson),
   exportMarkdown: lazy(async () => (await lessons()).exportMarkdown),
   exportLesson: lazy(async () => (await lessons()).exportLesson),
   deleteLesson: lazy(async () => (await lessons()).deleteLesson),
   restoreLesson: lazy(async () => (await lessons()).restoreLesson),
-  lessonCut: lazy(async () => (await lessons()).lessonCut),
-  lessonChallenge: lazy(async () => (await lessons()).lessonChallenge),
-  lessonAwaited: lazy(async () => (await lessons()).lessonAwaited),
-  lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
+  loadLesson: lazy(async () => (await editor()).loadLesson),
+  saveLesson: lazy(async () => (await editor()).saveLesson),
+  lessonOffers: lazy(async () => (await editor()).lessonOffers),
+  lessonInsertion: lazy(async () => (await editor()).lessonInsertion),
   frames: scriptedQuery(framesResponse),
   overview: scriptedQuery(overviewResponse),
   faultFrames: scriptedQuery(faultFramesResponse),

@@ -58,7 +58,7 @@
   $effect(() => (asksQuestions ? context.prompts.showQuestions() : undefined));
 </script>
 
-<main>
+<main style:--editor-width={editedLesson === null ? undefined : `max(366px, ${editing.width}vw)`}>
   <section class="picture" aria-label={t().stage}>
     {#each pageTools() as { StageNotice }, index (index)}<StageNotice />{/each}
     <RunPicture {ending} {exercise} />
@@ -66,7 +66,16 @@
   <section class="timeline" aria-label={t().timeline} data-testid="timeline-area">
     <RunTimeline editsFaults thin={compact.current} />
   </section>
-  <div class={['side', { sheet: inspector.isOpen || editedLesson !== null, judging: isJudging }]}>
+  <div
+    class={[
+      'side',
+      {
+        sheet: inspector.isOpen || editedLesson !== null,
+        judging: isJudging,
+        trying: run?.kind === 'tryIt',
+      },
+    ]}
+  >
     {#if editedLesson !== null}
       {#key editedLesson}
         <section
@@ -104,7 +113,7 @@
     grid-template:
       'picture side' minmax(0, 1fr)
       'timeline side' auto
-      / minmax(0, 1fr) clamp(min(366px, 33vw), 26vw, 440px);
+      / minmax(0, 1fr) var(--editor-width, clamp(min(366px, 33vw), 26vw, 440px));
   }
   .picture {
     grid-area: picture;
@@ -135,6 +144,7 @@
     border-left: 1px solid var(--line);
   }
   .editor {
+    position: relative;
     flex: 1 1 0;
     display: flex;
     flex-direction: column;
@@ -142,7 +152,11 @@
     border-bottom: 1px solid var(--line);
   }
   .editor:not([hidden]) ~ :global(.column) {
-    flex: 0 0 30%;
+    flex: 0 0 max(150px, 22%);
+  }
+  .editor:not([hidden]) ~ :global(.column:has(.calls)),
+  .trying .editor:not([hidden]) ~ :global(.column) {
+    flex-basis: 40%;
   }
 
   /* A phone on its side. */
@@ -194,7 +208,7 @@
       box-shadow: var(--shadow);
     }
   }
-  /* The editor has its own buttons for the playhead, and needs all of a small column. */
+  /* The editor needs all of a small column. */
   @media (width < 1024px), (height < 560px) {
     .editor:not([hidden]) ~ :global(.column) {
       display: none;

@@ -13,12 +13,14 @@
 
   /** Fits the stage, or the space-time view, into its part of the frame. */
   const { ending, exercise }: { ending: LessonEnding; exercise: ActiveExercise } = $props();
-  const { session, diagram, prompts } = getRunContext();
+  const { session, diagram, prompts, commands } = getRunContext();
   const { run, moment } = $derived(session);
   const phone = new MediaQuery('(width < 700px) and (orientation: portrait)');
   let size = $state.raw({ width: 704, height: 390 });
 
-  const hasControls = $derived(isOwn(run) || ending.part === 'challenge' || exercise.task !== null);
+  const hasControls = $derived(
+    isOwn(run) || commands.insert !== null || ending.part === 'challenge' || exercise.task !== null,
+  );
 </script>
 
 <div class="room">

@@ -167,7 +167,9 @@
     <div class="request" hidden={!isStory || isDebriefing || (compact.current && !isFolded)}>
       {@render request?.()}
     </div>
-    {#if parts !== null && (takesCommands || isOwn(run))}<parts.Calls {run} />{/if}
+    {#if parts !== null && (takesCommands || isOwn(run) || context.commands.insert !== null)}
+      <parts.Calls {run} />
+    {/if}
     <StepButtons {back} {next}>
       {#if sharesPlace}
         {const label = $derived(isFolded ? t().openInspector : t().closeInspector)}

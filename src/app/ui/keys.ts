@@ -51,7 +51,7 @@ export function pressOf(event: KeyboardEvent): KeyPress {
     control: (event.ctrlKey || event.metaKey) && !event.altKey,
     // A slider takes only the keys that move it, so that a presenter's remote still works.
     typing:
-      inside('dialog, input:not([type="range"]), select, textarea') ||
+      inside('dialog, input:not([type="range"]), select, textarea, [data-text-field]') ||
       (inside('input') && /^(Arrow|Home|End)/.test(event.key)),
     pressing: inside('button, a, summary, [role="button"]'),
   };

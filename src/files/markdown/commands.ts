@@ -25,7 +25,7 @@ const TYPES = new Map(
   ),
 );
 
-function nameOf(type: string): string {
+export function nameOf(type: string): string {
   return WAITS.get(type) ?? type;
 }
 

@@ -3,7 +3,7 @@ import { number } from '#i18n/format';
 import { LESSON_BYTES_MAX, LESSON_LINES_MAX, LESSON_MARKDOWN_MAX } from '#lessons/lesson-limits';
 import t from '#texts/markdown-errors';
 import { checkSize } from '../read-file';
-import { hasLessonBlock } from './is-markdown';
+import { hasLessonBlock, LINE_BREAK } from './is-markdown';
 import { errorAt, type Line } from './source-lines';
 
 /** `text` has only ordinary spaces. Code is shown from `raw`, which is the line as it was typed. */
@@ -34,7 +34,7 @@ export function documentLines(document: string): DocumentLines {
     return short;
   });
   checkSize(text.length, LESSON_MARKDOWN_MAX);
-  const typed = text.split(/\r\n?|[\n\u0085\u2028\u2029]/);
+  const typed = text.split(LINE_BREAK);
   if (typed.length > LESSON_LINES_MAX)
     throw errorAt(LESSON_LINES_MAX, t().tooManyLines(number(LESSON_LINES_MAX)));
   const lines = typed.map((raw, index) => ({ raw, text: withPlainSpaces(raw), line: index + 1 }));

@@ -30,7 +30,7 @@ export const HEAD_FIELDS = [
   'internals',
   'withholds',
   'opensAt',
-  // The editor saves what has no place in a step here.
+  // These hold what has no place in a step.
   'afterEnd',
   'unplaced',
   'checks',

@@ -1,4 +1,5 @@
 const OWN_BLOCK = /^[^\S\r\n]*(`{3,}|~{3,})[^\S\r\n]*(run|predict|replay|include)\b/im;
+export const LINE_BREAK = /\r\n?|[\n\u0085\u2028\u2029]/g;
 /** JSON or a comment, perhaps in a code fence. */
 const JSON_START = /^\s*(`{3,}\w*\s*)?(\{|\/[/*])/;
 

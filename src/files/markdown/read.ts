@@ -99,7 +99,7 @@ function lessonFields(
   });
   const config = findings.attempt(lines, () => configIn(head, reading, findings)) ?? {};
   const story = stepsOf(outline, reading);
-  // The editor can save a lesson without commands, and names its configuration.
+  // A new document has no commands yet, but names its configuration.
   const isIntended =
     outline.sections.find(({ slide, plays, fields }) => slide ?? plays ?? fields) ??
     partOf(head, 'base') ??

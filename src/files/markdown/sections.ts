@@ -39,6 +39,10 @@ export interface Section {
 
 export interface Outline {
   readonly frontMatter: readonly Line[];
+  /** Whether rules separate its steps, and not headings. */
+  readonly isRuled: boolean;
+  /** The line at which each group of blocks begins, also one whose heading only introduces the ending. */
+  readonly starts: readonly number[];
   /** The front matter of each slide that has its own. */
   readonly slideSettings: readonly (readonly Line[])[];
   readonly title?: string;
@@ -97,6 +101,8 @@ export function outlineOf(lines: readonly SourceLine[], findings: Findings): Out
   }
   return {
     frontMatter,
+    isRuled: blocks.some(({ kind }) => kind === 'rule' || kind === 'slideSettings'),
+    starts: groups.flatMap(([first]) => first?.line ?? []),
     slideSettings: all.flatMap((block) => (block.kind === 'slideSettings' ? [block.lines] : [])),
     sections,
     fences: new Map(

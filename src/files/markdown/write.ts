@@ -5,8 +5,9 @@ import type { ClusterConfig } from '#core/model';
 import { lessonStepsOf } from '#lessons/check';
 import { without } from '#lessons/edit';
 import { LESSON_PARTS, lessonSchema } from '#lessons/lesson-schema';
-import type { LessonStep, Scenario } from '#lessons/scenario';
+import type { Challenge, LessonStep, Scenario } from '#lessons/scenario';
 import { leavesStage, type SlideKind } from '#lessons/slide';
+import type { TryIt } from '#lessons/try-it/try-it';
 import type { Fields } from '#core/fields';
 import { writeCommand } from './commands';
 import { writePrediction } from './prediction';
@@ -138,21 +139,26 @@ function sectionOf(
 
 function endingOf({ modelId, tryIt, conclusion }: Scenario): readonly string[] {
   const { takeaway = '', challenge } = conclusion ?? {};
-  const own = challenge?.waitMs === CHALLENGE_WAIT_MS ? without(challenge, 'waitMs') : challenge;
-  const schema = entries.conclusion.wrapped.entries.challenge;
   return [
-    tryIt
-      ? fenced(
-          'try',
-          writeYaml({
-            ...tryItFields(tryIt),
-            ...(tryIt.config && tryConfig(modelId, tryIt.config)),
-          }),
-        )
-      : '',
-    takeaway === '' ? '' : `> Takeaway: ${markdownOf(takeaway)}`,
-    own ? fenced('challenge', writeYaml(nodeValueOf(schema, own, '') as Fields)) : '',
+    tryIt ? writeTryIt(modelId, tryIt) : '',
+    takeaway === '' ? '' : writeTakeaway(takeaway),
+    challenge ? writeChallenge(challenge) : '',
   ];
+}
+
+export function writeTryIt(modelId: string, tryIt: TryIt): string {
+  const config = tryIt.config && tryConfig(modelId, tryIt.config);
+  return fenced('try', writeYaml({ ...tryItFields(tryIt), ...config }));
+}
+
+export function writeTakeaway(takeaway: string): string {
+  return `> Takeaway: ${markdownOf(takeaway)}`;
+}
+
+export function writeChallenge(challenge: Challenge): string {
+  const own = challenge.waitMs === CHALLENGE_WAIT_MS ? without(challenge, 'waitMs') : challenge;
+  const schema = entries.conclusion.wrapped.entries.challenge;
+  return fenced('challenge', writeYaml(nodeValueOf(schema, own, '') as Fields));
 }
 
 function isInOrder(positions: readonly number[]): boolean {

@@ -13,7 +13,7 @@
     SLIDE_TEXT_MAX,
   } from './limits';
   import t from '#texts/playlist';
-  import { loadPicture } from './picture-file';
+  import { loadPicture } from '#app/features/editor/picture-file';
   import SlidePreview from './SlidePreview.svelte';
 
   /** The fields of what a slide shows, beside its preview. */

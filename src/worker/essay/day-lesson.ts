@@ -7,7 +7,7 @@ import designs from '#texts/designs';
 import type { NamedSubject } from '#core/subject';
 import { IMPORTANCE } from '#engine/importance';
 import { paragraph } from '#i18n/words';
-import { stepAt, splitAt, withStep } from '#lessons/edit';
+import { splitAt, withStep } from '#lessons/edit';
 import { breaksOf } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import { lessonFromRun } from '../lessons/from-run';
@@ -75,7 +75,7 @@ async function lessonOf(
     const name = isInStory ? wordsFor(track, { from, to: frame + 1 }).name : text.slice(0, -1);
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
-    const later = stepAt(lesson, cut.commandNumber);
+    const later = lesson.steps[cut.commandNumber - 1]?.beat;
     // The halo goes to the first highlight, so the highlights of the step's own event come first.
     const own = track.subjectOf(track.frame(frame).event).highlights;
     const highlights = (staging.subject?.topics ?? []).toSorted(

@@ -32,24 +32,6 @@ async function give(tab: Tab, command: Command): Promise<number> {
 const preview = async (tab: Tab, command: Command, after = 0) =>
   await tab.ask({ type: 'preview', command, after });
 
-test('the editor proposes the crash and the election as captions and names, not what came last', async () => {
-  const tab = await cluster();
-  const from = (await give(tab, { type: 'advanceClock', ms: 1_000 })) + 1;
-  const crashed = await give(tab, { type: 'crash', node: 1 });
-  expect(crashed).toBeGreaterThan(from);
-  const atCrash = await tab.ask({ type: 'lessonCut', frame: crashed, from });
-  expect([atCrash.name, atCrash.sentence]).toEqual([
-    'Broker 1 crashes',
-    expect.stringMatching(/^Broker 1 crashes/),
-  ]);
-  const frame = await give(tab, { type: 'advanceClock', ms: 11_000 });
-  const later = await tab.ask({ type: 'lessonCut', frame, from: crashed + 1 });
-  expect([later.name, later.sentence]).toEqual([
-    'Broker 2 is elected',
-    expect.stringMatching(/^Broker 2.*leader/),
-  ]);
-});
-
 test('the picture does not wait for a preview', async () => {
   const tab = await cluster();
   const answered: string[] = [];

@@ -12,7 +12,7 @@ import { whyNever } from './why-never';
 
 type Problem = Pick<LessonProblem, 'field' | 'sentence'>;
 
-/** A file's lesson. For a Markdown file, violations that the author has not declared are added as expected, as in the editor. */
+/** A file's lesson. For a Markdown file, violations that the author has not declared are added as expected. */
 export function lessonIn({ lesson, isMarkdown }: LessonFile, track: TrackHandle): Scenario {
   if (!isMarkdown) return lesson;
   const isNamed = (invariant: string) => lesson.breaks.some((each) => each.invariant === invariant);
@@ -27,6 +27,21 @@ export async function fileProblems(
   label: string,
   scenarios: ScenarioFinder,
 ): Promise<readonly string[]> {
+  return (await placedProblems(file, track, scenarios)).map(({ field, line, sentence }) =>
+    oneLine(
+      line === null
+        ? t().problemInField(label, field, sentence)
+        : t().problemAtLine(label, line, sentence),
+    ),
+  );
+}
+
+/** The same problems, each with its line. */
+export async function placedProblems(
+  file: LessonFile,
+  track: TrackHandle,
+  scenarios: ScenarioFinder,
+): Promise<readonly (Problem & { readonly line: number | null })[]> {
   const problems = problemsOf(lessonIn(file, track), replayOf(track));
   const all = file.isMarkdown
     ? [...failedCommands(track), ...problems.map((each) => withAdvice(each, file))]
@@ -38,13 +53,7 @@ export async function fileProblems(
   }));
   // Problems are sorted by line, because the first one often causes the others.
   if (file.isMarkdown) placed.sort((one, other) => (one.line ?? 0) - (other.line ?? 0));
-  return placed.map(({ field, line, sentence }) =>
-    oneLine(
-      line === null
-        ? t().problemInField(label, field, sentence)
-        : t().problemAtLine(label, line, sentence),
-    ),
-  );
+  return placed;
 }
 
 /**

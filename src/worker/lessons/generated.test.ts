@@ -11,7 +11,8 @@ import { writeLesson } from '#files/lesson-format';
 import { readAs } from '#files/read-file';
 import { firstSentence } from '#i18n/words';
 import { lessonStepsOf, commandNumberOfLabel } from '#lessons/check';
-import { withChallenge, withRestOfRun } from '#lessons/ending';
+import { problemsOf } from '#lessons/problems';
+import { withChallenge } from '#lessons/ending';
 import { holdsAfter } from '#lessons/goal';
 import { PROPOSED_STEPS_MAX } from '#lessons/lesson-limits';
 import type { Scenario } from '#lessons/scenario';
@@ -24,12 +25,13 @@ import { durationsResponse } from '../frames/queries';
 import { scriptOf } from '../frames/subject/script';
 import { afterActions } from '../scenarios/attempt';
 import { conclusionOf } from '../scenarios/conclusion';
+import { labelOf } from '../scenarios/milestone-label';
 import { verdictOf } from '../scenarios/verdict';
 import { lessonFromRun } from './from-run';
-import { proposingChallenge } from './propose-challenge';
+import { proposingChallenge } from '../editor/propose-challenge';
 import { withProposedSteps } from './propose-steps';
 import { replayLesson } from './replay-lesson';
-import { reviewOf } from './review';
+import { replayOf } from './review';
 
 /** Even seeds are played live, and every third has several partitions. */
 async function kafkaRun(seed: number): Promise<TrackHandle> {
@@ -75,7 +77,8 @@ async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHand
   expect(steps.length).toBeLessThanOrEqual(PROPOSED_STEPS_MAX);
   expect(steps.at(-1)?.commandNumber).toBe(lesson.steps.length);
   expect(eventsOf(played, IMPORTANCE.fault)).toEqual(eventsOf(run, IMPORTANCE.fault));
-  const restored = await replayLesson(withRestOfRun(lesson));
+  const rest = (lesson.afterEnd ?? []).map((command) => ({ command }));
+  const restored = await replayLesson({ ...lesson, steps: [...lesson.steps, ...rest] });
   expect(eventsOf(restored, IMPORTANCE.request)).toEqual(eventsOf(run, IMPORTANCE.request));
   const script = scriptOf({ ...lesson, id: `${GUEST_PREFIX}1` }, played, lesson.steps.length);
   let from = 1;
@@ -106,10 +109,9 @@ async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHand
 function expectSolvable(written: Scenario, played: TrackHandle, goalFrame: number): void {
   const lesson = readAs('lesson', { text: writeLesson(written), name: null });
   const { from, goal, solution, hint } = defined(lesson.conclusion?.challenge);
-  const review = reviewOf(lesson, played);
-  expect(review.problems).toEqual([]);
-  expect(review.goal.join()).toMatch(/leader|high watermark/);
-  expect(review.goal.join()).not.toContain('describes');
+  expect(problemsOf(lesson, replayOf(played))).toEqual([]);
+  expect(goal.map(labelOf).join()).toMatch(/leader|high watermark/);
+  expect(goal.map(labelOf).join()).not.toContain('describes');
   let attempt = played.upTo(defined(commandNumberOfLabel(lesson)(defined(from))));
   expect(holdsAfter(defined(goal[0]), played.frame(goalFrame))).toBe(true);
   expect(holdsAfter(defined(goal[0]), played.frame(attempt.frameCount - 1))).toBe(false);
@@ -130,7 +132,7 @@ async function expectLessons(runOf: typeof kafkaRun, seeds: readonly number[]): 
     await expectSteps(lesson, played, run);
     for (const { commandNumber, step } of lessonStepsOf(lesson)) {
       const frame = played.lastFrameOf(commandNumber);
-      const proposed = finish(proposingChallenge(lesson, played, { frame, from: null }));
+      const proposed = finish(proposingChallenge(lesson, played, frame));
       if ('challenge' in proposed)
         expectSolvable(withChallenge(lesson, proposed.challenge), played, frame);
       if (/is elected|^(Elections|ISR (shrinks|expands)|No leader)/.test(step.name ?? ''))

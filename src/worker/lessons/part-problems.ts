@@ -38,7 +38,7 @@ export async function partProblems(
   return problems;
 }
 
-function replayProblem(track: TrackHandle, settings: Readonly<Record<string, string>>) {
+export function replayProblem(track: TrackHandle, settings: Readonly<Record<string, string>>) {
   try {
     withSettings(track, changesFor(track, settings));
     return null;

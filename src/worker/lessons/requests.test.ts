@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { writeLesson } from '#files/lesson-format';
 import { linkCode } from '#files/link-code';
-import { withCommand, withSubject } from '#lessons/edit';
-import { endAtLastStep, withChallenge, withRestOfRun, withTakeaway } from '#lessons/ending';
-import type { Scenario } from '#lessons/scenario';
+import { readAs } from '#files/read-file';
 import template from '#content/testing/template.md';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FailingKeyValue, openTab, type Tab } from '../testing/worlds';
@@ -18,10 +16,14 @@ async function browserWithCopy() {
   return { store, newTab, tab, id };
 }
 
-async function edit(tab: Tab, id: string, change: (lesson: Scenario) => Scenario) {
-  const { lesson, checksum } = await tab.ask({ type: 'loadLesson', id });
-  return await tab.ask({ type: 'saveLesson', lesson: change(lesson), checksum });
+/** Replaces a part of a lesson's text. */
+async function edit(tab: Tab, id: string, old: string | RegExp, typed: string) {
+  const { text, checksum } = await tab.ask({ type: 'loadLesson', id });
+  expect(text).toMatch(old);
+  return await tab.ask({ type: 'saveLesson', id, text: text.replace(old, typed), checksum });
 }
+
+const TITLE = /^title: .*/m;
 
 async function titles(tab: Tab) {
   return (await tab.ask({ type: 'ownLessons' })).entries.map(({ title }) => title);
@@ -29,7 +31,7 @@ async function titles(tab: Tab) {
 
 test('an edited copy opens like a built-in scenario, also in another tab', async () => {
   const { tab, newTab, id } = await browserWithCopy();
-  await edit(tab, id, (lesson) => ({ ...lesson, start: { label: 'start', text: 'Mine.' } }));
+  await edit(tab, id, /The first sentence.*/, 'Mine.');
   const other = newTab();
   const { run } = await other.ask({ type: 'openScenario', scenarioId: id, at: 'fetch' });
   expect(run).toMatchObject({ title: 'Template (copy)', kind: 'scenario', scenarioNumber: null });
@@ -44,21 +46,19 @@ test('a branch becomes a lesson that keeps the captions of the shared steps', as
   const { frame } = await tab.ask({ type: 'openScenario', scenarioId: template.id, at: 'append' });
   await tab.ask({ type: 'perform', command: TWO_RECORDS, after: frame });
   const { id } = await tab.ask({ type: 'lessonFromOpenRun' });
-  const { lesson, review } = await tab.ask({ type: 'loadLesson', id });
+  const lesson = readAs('lesson', await tab.ask({ type: 'exportLesson', id }));
   expect(lesson.steps[0]).toEqual(template.steps[0]);
   expect(lesson.steps.slice(1)).toMatchObject([
     { command: TWO_RECORDS, beat: { label: 'step-1' } },
   ]);
-  expect(review.problems).toEqual([]);
+  expect((await tab.ask({ type: 'loadLesson', id })).mistakes).toEqual([]);
 });
 
 test('subjects reach the frames, and survive a copy, a branch and an export', async () => {
   const { tab, id } = await browserWithCopy();
   const subject = { topics: ['isr', 'disk'], brokers: [2] } as const;
-  await edit(tab, id, (lesson) => ({
-    ...withSubject(lesson, 1, subject),
-    withholds: ['isr', 'minIsr'],
-  }));
+  await edit(tab, id, 'produce a acks=1', '$&\nshow isr disk brokers=2');
+  await edit(tab, id, TITLE, '$&\nwithholds: [isr, minIsr]');
   const { frame } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 'append' });
   const { frames } = await tab.ask({ type: 'frames', from: frame, to: frame + 1, columns: 8 });
   expect(frames[0]?.subject).toMatchObject({ highlights: subject.topics, brokers: [2] });
@@ -75,7 +75,7 @@ test('subjects reach the frames, and survive a copy, a branch and an export', as
 
 test('a question without a right choice is skipped when playing, and stays in the file', async () => {
   const { tab, id } = await browserWithCopy();
-  await edit(tab, id, (lesson) => withCommand(lesson, 1, TWO_RECORDS));
+  await edit(tab, id, 'produce a', 'produce a b');
   const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: null });
   expect(run.questions).toEqual([]);
   expect((await tab.ask({ type: 'exportLesson', id })).text).toContain(
@@ -85,16 +85,16 @@ test('a question without a right choice is skipped when playing, and stays in th
 
 test('edits in two tabs are both kept', async () => {
   const { tab, newTab, id } = await browserWithCopy();
-  const { lesson, checksum } = await tab.ask({ type: 'loadLesson', id });
-  await edit(newTab(), id, (same) => ({ ...same, title: 'First' }));
-  await tab.ask({ type: 'saveLesson', lesson: { ...lesson, title: 'Second' }, checksum });
+  const { text, checksum } = await tab.ask({ type: 'loadLesson', id });
+  await edit(newTab(), id, TITLE, 'title: First');
+  await tab.ask({ type: 'saveLesson', id, text: text.replace(TITLE, 'title: Second'), checksum });
   expect(await titles(tab)).toEqual(['First', 'Second']);
 });
 
 test('the runs of earlier edits do not pile up', async () => {
   const { tab, store, id } = await browserWithCopy();
   for (const value of ['p', 'q', 'r', 's']) {
-    await edit(tab, id, (lesson) => withCommand(lesson, 1, { ...TWO_RECORDS, values: [value] }));
+    await edit(tab, id, /produce \w/, `produce ${value}`);
     await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
   }
   expect((await store.keys()).filter((key) => /^run\/[^/]+$/.test(key))).toHaveLength(2);
@@ -167,11 +167,11 @@ test('earlier versions of a served file are removed with their runs, unless one 
 test('a lesson that the browser does not store lasts as long as the tab', async () => {
   const { tab, store, id } = await browserWithCopy();
   store.failWith = new Error('full');
-  const saved = await edit(tab, id, (lesson) => ({ ...lesson, title: 'Unsaved' }));
+  const saved = await edit(tab, id, TITLE, 'title: Unsaved');
   expect(saved.isStored).toBe(false);
   expect(await titles(tab)).toEqual(['Unsaved']);
   store.failWith = null;
-  expect((await edit(tab, id, (lesson) => lesson)).isStored).toBe(true);
+  expect((await edit(tab, id, TITLE, '$&')).isStored).toBe(true);
 });
 
 test('a damaged lesson is listed, and is exported as it is', async () => {
@@ -183,39 +183,26 @@ test('a damaged lesson is listed, and is exported as it is', async () => {
 
 test('a takeaway needs no challenge', async () => {
   const { tab, id } = await browserWithCopy();
-  await edit(tab, id, (lesson) => withTakeaway(lesson, 'Followers pull.'));
+  await edit(tab, id, /$/, '\n> Takeaway: Followers pull.');
   const { text } = await tab.ask({ type: 'exportLesson', id });
   const added = await tab.ask({ type: 'addLesson', text, name: null, keep: false });
   const { run } = await tab.ask({ type: 'openScenario', scenarioId: added.id, at: 0 });
   expect(run.conclusion).toMatchObject({ takeaway: 'Followers pull.', hasChallenge: false });
 });
 
-test('a stored lesson plays past its last step until it is ended there, which loses nothing', async () => {
-  const { tab, id } = await browserWithCopy();
-  const played = async () =>
-    (await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 })).run.commandCount;
-  const entries = [...template.steps, { command: TWO_RECORDS }];
-  await edit(tab, id, (lesson) => ({ ...lesson, steps: entries }));
-  expect(await played()).toBe(entries.length);
-  await edit(tab, id, endAtLastStep);
-  expect(await played()).toBe(entries.length - 1);
-  expect((await edit(tab, id, withRestOfRun)).lesson.steps).toEqual(entries);
-});
-
 test('a solution that does not reach its goal is reported', async () => {
   const { tab, id } = await browserWithCopy();
-  const frame = (await tab.ask({ type: 'loadLesson', id })).review.commands.at(-1)?.frame ?? 0;
-  const { proposed } = await tab.ask({ type: 'lessonChallenge', id, frame, from: null });
-  if ('reason' in proposed) throw new Error(proposed.reason);
-  const problemsWith = async (changes: object) =>
-    (
-      await edit(tab, id, (lesson) => withChallenge(lesson, { ...proposed.challenge, ...changes }))
-    ).review.problems.map(({ field }) => field);
-  expect(await problemsWith({})).toEqual([]);
-  for (const changes of [
-    { solution: [{ type: 'crash', node: 9 }] },
-    { solution: [{ type: 'promote', broker: 9 }] },
-    { from: 'fetch' },
-  ])
-    expect(await problemsWith(changes)).toEqual(['conclusion.challenge.solution']);
+  const asked = { type: 'lessonOffers', id, kind: 'challenge', line: 1, at: Infinity } as const;
+  const [challenge] = (await tab.ask(asked)).offers;
+  expect((await edit(tab, id, /$/, `\n${challenge?.text}`)).mistakes).toEqual([]);
+  const { text: solved } = await tab.ask({ type: 'loadLesson', id });
+  for (const [old, typed] of [
+    [/^solution:.*(\n +-.*)*/m, 'solution: promote 9'],
+    [/^from: .*/m, 'from: fetch'],
+  ] as const) {
+    const { mistakes } = await edit(tab, id, /[^]*/, solved.replace(old, typed));
+    expect(mistakes).toMatchObject([
+      { sentence: expect.stringContaining('does not reach the goal') },
+    ]);
+  }
 });

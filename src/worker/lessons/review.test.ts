@@ -2,16 +2,30 @@ import { describe, expect, test } from 'vitest';
 import type { TrackHandle } from '#engine/track-handle';
 import { defined } from '#core/testing/defined';
 import { scenarios } from '#content/catalogue';
-import { moveToTime, place, removeCommand, splitAt, withCommand } from '#lessons/edit';
-import { sameValue } from '#lessons/probe';
-import type { Scenario } from '#lessons/scenario';
+import { splitAt } from '#lessons/edit';
+import { probeCommand, sameValue } from '#lessons/probe';
+import { proposeAnswers } from '#lessons/propose-choices';
+import type { Probe, Scenario } from '#lessons/scenario';
 import template from '#content/testing/template.md';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { sampled } from '#testing/sweep';
 import { replayLesson } from './replay-lesson';
-import { answersAt, awaitedAt, cutAt, reviewOf } from './review';
+import { framesOfCommand } from '../scenarios/questions';
+import { awaitedAt, problemsIn } from '../testing/lesson-review';
+import { cutAt } from './review';
 
-const review = async (lesson: Scenario) => reviewOf(lesson, await replayLesson(lesson));
+const review = async (lesson: Scenario) => problemsIn(lesson, await replayLesson(lesson));
+
+function answersAt(track: TrackHandle, commandNumber: number, about: Probe) {
+  const after = (number: number) =>
+    probeCommand(about, framesOfCommand(track, number), () => undefined);
+  const { brokers } = track.config;
+  return proposeAnswers(about, {
+    before: after(commandNumber - 1),
+    after: after(commandNumber),
+    brokers,
+  });
+}
 
 const failover: Scenario = {
   ...template,
@@ -71,23 +85,11 @@ test('a step can be marked at any frame without changing what happens @full', as
   expect(splits).toBeGreaterThan(10);
 });
 
-test.each([0, 500, 2_000, 2_700, 200_000])('a command moves to %i ms', async (atMs) => {
-  const endsMs = (await review(failover)).commands.map(({ endMs }) => endMs);
-  const { lesson, commandNumber } = moveToTime(failover, 3, { atMs, endsMs });
-  expect(lesson.steps[commandNumber - 1]?.command.type).toBe('crash');
-  expect(lesson.steps.filter(({ command }) => command.type === 'crash')).toHaveLength(1);
-  // Without the crash, the conditions that come before 200 s take other times.
-  if (atMs < 200_000) expect((await review(lesson)).commands[commandNumber]?.endMs).toBe(atMs);
-  else expect(commandNumber).toBe(lesson.steps.length);
-});
-
 test('the model supplies the right answer first, then the old value and another', async () => {
   const track = await replayLesson(failover);
-  expect(answersAt(failover, track, { commandNumber: 4, about: { of: 'leader' } })).toEqual([
-    2, 1, 3,
-  ]);
+  expect(answersAt(track, 4, { of: 'leader' })).toEqual([2, 1, 3]);
   for (const of of ['isr', 'elr', 'highWatermark', 'produceResponse', 'readValues'] as const) {
-    const answers = answersAt(failover, track, { commandNumber: 2, about: { of } });
+    const answers = answersAt(track, 2, { of });
     expect(answers.length, of).toBeGreaterThan(1);
     for (const one of answers)
       expect(answers.filter((other) => sameValue(one, other))).toHaveLength(1);
@@ -96,22 +98,15 @@ test('the model supplies the right answer first, then the old value and another'
 
 describe('problems', () => {
   test('no built-in scenario has any', async () => {
-    for (const scenario of sampled(scenarios, 8, 5))
-      expect((await review(scenario)).problems).toEqual([]);
+    for (const scenario of sampled(scenarios, 8, 5)) expect(await review(scenario)).toEqual([]);
   });
 
   test('a question without a right choice and a failing check are reported where they are', async () => {
-    const lesson = withCommand(template, 1, { type: 'produce', acks: '1', values: ['a', 'b'] });
-    const { problems } = await review(lesson);
+    const command = { type: 'produce', acks: '1', values: ['a', 'b'] } as const;
+    const steps = template.steps.map((each, at) => (at === 0 ? { ...each, command } : each));
+    const problems = await review({ ...template, steps });
     expect(problems.map(({ field }) => field)).toEqual(['steps[1].question', 'checks[0]']);
     expect(problems[0]?.sentence).toContain('The model’s answer is 2.');
-  });
-
-  test('the caption of a removed command is kept, and can be placed again', async () => {
-    const removed = removeCommand(template, 2);
-    expect((await review(removed)).problems.map(({ kind }) => kind)).toEqual(['check', 'unplaced']);
-    const entries = [...removed.steps, { command: { type: 'fetchFollowers' } } as const];
-    expect(place({ ...removed, steps: entries }, 0, 2)).toEqual(template);
   });
 });
 
@@ -119,7 +114,7 @@ describe('a question about a response', () => {
   async function asked(lesson: Scenario, commandNumber: number) {
     const track = await replayLesson(lesson);
     const { values, about } = defined(awaitedAt(track, commandNumber));
-    return { values, answers: answersAt(lesson, track, { commandNumber, about }) };
+    return { values, answers: answersAt(track, commandNumber, about) };
   }
   const producing = (...commands: Scenario['steps'][number]['command'][]): Scenario => ({
     ...failover,

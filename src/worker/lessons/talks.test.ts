@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { writeLesson } from '#files/lesson-format';
+import { readAs } from '#files/read-file';
 import { readShareCode } from '#files/share-code';
 import { markersIn, PLANTED_LESSON, plantedDocument, SHOWN_BY_TALK } from '#files/testing/planted';
 import { documentOfPlaylist } from '#migrations/talk-document';
@@ -48,7 +49,7 @@ test('the link of a talk’s document carries what it shows of the user’s less
   expect(included.run.title).toBe('@title');
 });
 
-test('the editor rejects a document, but opens a lesson that is made of its branch', async () => {
+test('a lesson that is made of a document’s run has only its captions', async () => {
   const tab = openTab();
   const { id } = await tab.ask({
     type: 'addLesson',
@@ -56,10 +57,8 @@ test('the editor rejects a document, but opens a lesson that is made of its bran
     name: null,
     keep: true,
   });
-  await expect(tab.ask({ type: 'loadLesson', id })).rejects.toThrow('Markdown file');
-
   const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 'last-slide' });
   const made = await tab.ask({ type: 'lessonFromOpenRun', runId: run.runId });
-  const { lesson } = await tab.ask({ type: 'loadLesson', id: made.id });
+  const lesson = readAs('lesson', await tab.ask({ type: 'exportLesson', id: made.id }));
   expect(lesson.steps[0]?.beat).toEqual({ label: 'written', name: 'written', text: 'Written.' });
 });

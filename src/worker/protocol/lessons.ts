@@ -1,36 +1,73 @@
-import type { FrameIndex, Ms } from '#core/ids';
-import type { LessonProblem } from '#lessons/problems';
-import type { Challenge, Scenario } from '#lessons/scenario';
+import type { Command } from '#core/command';
+import type { FrameIndex } from '#core/ids';
 import type { LearnEntry } from './learn';
 
-/** The result of replaying a user's lesson for the editor: the frames of its commands, its right answers and its problems. */
-export interface LessonReview {
-  /** One entry for the opening, then one for each command. */
-  readonly commands: readonly {
-    readonly frame: FrameIndex;
-    /** When the command ends, on the timeline's clock, which starts at 0. */
-    readonly endMs: Ms;
-    /** The texts of the choices of this command's question, in the lesson's order. `right` is an index into them, or -1. */
-    readonly choices: readonly string[];
-    readonly right: number;
-  }[];
-  /** The parts of the challenge's goal in words. */
-  readonly goal: readonly string[];
-  readonly problems: readonly LessonProblem[];
+/** A line of a document, from 1, and what the stage shows from there on. */
+export interface Place {
+  readonly line: number;
+  readonly at: FrameIndex | 'try';
+  /** Whether the line's own command ends at that frame. */
+  readonly isCommand?: true;
 }
 
-/** The response to loading or saving a lesson in the editor: the lesson as it is stored, and its review. */
-export interface EditedLesson {
+/** An error keeps the document from playing, and any other mistake does not. */
+export interface Mistake {
+  readonly line: number;
+  readonly sentence: string;
+  readonly isError: boolean;
+}
+
+/** A document in the editor, as it is stored. */
+export interface EditedLesson extends OfLesson {
   readonly type: 'lesson';
-  readonly lesson: Scenario;
-  readonly review: LessonReview;
-  /** The id of the lesson's run. The id changes whenever the lesson's commands do. */
+  /** In the order of their lines; null while the text has an error. */
+  readonly places: readonly Place[] | null;
+  readonly mistakes: readonly Mistake[];
+  /** The run of the last version without errors. Its id changes whenever the commands do. */
   readonly runId: string;
   /** Identifies the stored text, so that a save can detect another tab's change. */
   readonly checksum: string;
   /** False if the browser did not store the lesson, which then lasts only as long as the tab. */
   readonly isStored: boolean;
 }
+
+export interface Word {
+  readonly label: string;
+  /** The form of the whole line. */
+  readonly detail?: string;
+  readonly info?: string;
+}
+
+/** What the editor completes. */
+export type Vocabulary = Readonly<Record<'commands' | 'events' | 'settings', readonly Word[]>>;
+
+/** A line of a stored document. */
+export interface OfLine extends OfLesson {
+  readonly line: number;
+}
+
+/** Text for a document, under the name that a menu gives it. */
+export interface Offer {
+  readonly name: string;
+  readonly into: 'step' | 'next' | 'ending';
+  readonly text: string;
+  /** The part of the text that the author will want to type over. */
+  readonly placeholder?: string;
+}
+
+export type OfferKind = 'question' | 'replay' | 'tryIt' | 'challenge';
+
+/** If there are no offers, `reason` says why. */
+export interface Offers {
+  readonly type: 'offers';
+  readonly offers: readonly Offer[];
+  readonly reason: string;
+}
+
+/** A command is given after the frame `at`. */
+export type Added =
+  | Pick<Offer, 'into' | 'text'>
+  | { readonly command: Command; readonly at: FrameIndex };
 
 /** The user's lessons that Learn lists. */
 export interface OwnLessons {
@@ -46,15 +83,3 @@ export interface OfLesson {
 export interface LessonId extends OfLesson {
   readonly type: 'lessonId';
 }
-
-/**
- * An author's choice for a challenge: the state at `frame` becomes the goal, and `from` is the label of the step to start from.
- * With null, the start is the nearest earlier step that works.
- */
-export interface GoalChoice {
-  readonly frame: FrameIndex;
-  readonly from: string | null;
-}
-
-/** The proposed challenge, or the reason why the chosen state cannot be a goal. */
-export type ProposedChallenge = { readonly challenge: Challenge } | { readonly reason: string };

@@ -6,13 +6,11 @@ import type { Outcome as DayOutcome } from '#content/essay/outcome';
 import type { Command } from '#core/command';
 import type { Experiment } from '#core/experiment';
 import type { SandboxGoal } from '#core/sandbox-goal';
-import type { BrokerId, FrameIndex, Ms, CommandNumber } from '#core/ids';
+import type { BrokerId, FrameIndex, Ms } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { Pair } from '#engine/comparison/axis';
 import type { Language } from '#i18n/languages';
-import type { AwaitedRecord } from '#lessons/awaited-record';
-import type { Cut } from '#lessons/edit';
-import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
+
 import type { Call } from '#rpc/call';
 import type { Verdict } from './challenge';
 import type {
@@ -24,12 +22,15 @@ import type {
 import type { DebriefQuery, DebriefReport } from './debrief';
 import type { Story } from './essay';
 import type {
+  Added,
   EditedLesson,
-  GoalChoice,
   LessonId,
+  OfferKind,
+  Offers,
   OfLesson,
+  OfLine,
   OwnLessons,
-  ProposedChallenge,
+  Vocabulary,
 } from './lessons';
 import type { OrderAcks, OrderStill } from './home';
 import type { LastVisit, LearnEntry } from './learn';
@@ -273,30 +274,21 @@ export interface SimulatorRequests {
   >;
   removeServedLessons: Call<{ kept: readonly string[] }, Done>;
   lessonFromOpenRun: Call<OfRun, LessonId>;
+  newLesson: Call<unknown, LessonId>;
   copyLesson: Call<OfLesson, LessonId>;
-  loadLesson: Call<OfLesson, EditedLesson>;
-  saveLesson: Call<{ lesson: Scenario; checksum: string }, EditedLesson>;
-  checkLesson: Call<{ lesson: Scenario }, Done>;
   renameLesson: Call<OfLesson & { title: string }, LessonId>;
   exportLesson: Call<OfLesson, TextFile>;
   exportMarkdown: Call<OfLesson, TextFile>;
   deleteLesson: Call<OfLesson, TextFile>;
   restoreLesson: Call<OfLesson & { text: string }, LessonId>;
-  lessonCut: Call<
-    OfRun & { frame: FrameIndex; from: FrameIndex },
-    Tagged<'cut', { cut: Cut; sentence: string; name: string }>
-  >;
-  lessonChallenge: Call<
-    OfLesson & GoalChoice,
-    Tagged<'challenge', { proposed: ProposedChallenge }>
-  >;
-  lessonAwaited: Call<
-    OfLesson & { commandNumber: CommandNumber },
-    Tagged<'awaited', { record: AwaitedRecord | null }>
-  >;
-  lessonAnswers: Call<
-    OfLesson & { commandNumber: CommandNumber; about: Probe; most?: number },
-    Tagged<'answers', { answers: readonly ProbeValue[] }>
+
+  // The editor. editor/requests.ts describes each request.
+  loadLesson: Call<OfLesson, EditedLesson & { text: string; vocabulary: Vocabulary }>;
+  saveLesson: Call<OfLesson & { text: string; checksum: string }, EditedLesson>;
+  lessonOffers: Call<OfLine & { kind: OfferKind; at: FrameIndex }, Offers>;
+  lessonInsertion: Call<
+    OfLine & { added: Added },
+    Tagged<'insertion', { line: number; text: string; cursor: number }>
   >;
 
   // Queries about an open run. frames/queries.ts and investigate.ts describe them.

@@ -6,7 +6,8 @@ import { probeCommand } from '#lessons/probe';
 import type { Challenge, Milestone, Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import { settingsOf } from '#models/kafka/defaults';
 import { openTrack } from '#models/load';
-import { awaitedAt, replayOf, reviewOf } from '../lessons/review';
+import { awaitedAt, problemsIn } from '../testing/lesson-review';
+import { replayOf } from '../lessons/review';
 import { verdictOf } from './verdict';
 
 const WAIT: Command = { type: 'advanceClock', ms: 11_000 };
@@ -89,7 +90,7 @@ test('the review reports a partition that the run does not have', async () => {
     steps: [{ command: crash(1), question: { ask: 'Who?', about, choices: [{ answer: 'none' }] } }],
     checks: [{ after: 'start', expect: { partitions: { 'audit-2': { leader: 1 } } } }],
   };
-  const { problems } = reviewOf(lesson, await play(crash(1)));
+  const problems = problemsIn(lesson, await play(crash(1)));
   expect(problems.map(({ kind, sentence }) => [kind, /\w+-\d/.exec(sentence)?.[0]])).toEqual([
     ['question', 'orders-9'],
     ['check', 'audit-2'],
@@ -116,8 +117,8 @@ test('a lesson can name the only partition of its run', async () => {
       checks: [{ after: 'start', expect: { partitions: { [partition]: { leader: 1 } } } }],
     };
   };
-  expect(reviewOf(naming('audit-0'), track).problems).toEqual([]);
-  expect(reviewOf(naming('audit-1'), track).problems).toHaveLength(3);
+  expect(problemsIn(naming('audit-0'), track)).toEqual([]);
+  expect(problemsIn(naming('audit-1'), track)).toHaveLength(3);
   const reasonOf = (partition?: string) =>
     verdictOf(challenge([{ of: 'inSync', broker: 2, ...(partition && { partition }) }]), track)
       ?.reason;

@@ -8,6 +8,8 @@ import { LESSON_KEY_PREFIX as PREFIX } from './stored-format';
 export interface StoredLesson {
   readonly id: string;
   readonly text: string;
+  /** The Markdown that its author typed, which may have mistakes; null if there is none. */
+  readonly source: string | null;
   readonly lesson: Scenario | null;
   readonly problem: string | null;
 }
@@ -85,11 +87,15 @@ export class LessonStore {
 }
 
 async function parse(id: string, text: string): Promise<StoredLesson> {
-  const { readAs } = await loaded(import('#files/read-file'));
+  const [{ readAs }, { storedParts }] = await loaded(
+    Promise.all([import('#files/read-file'), import('#files/stored-lesson')]),
+  );
   try {
-    return { id, text, lesson: { ...readAs('lesson', { text, name: null }), id }, problem: null };
+    const { source, lessonText } = storedParts(text);
+    const lesson = { ...readAs('lesson', { text: lessonText, name: null }), id };
+    return { id, text, source, lesson, problem: null };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { id, text, lesson: null, problem: error.reason };
+    return { id, text, source: null, lesson: null, problem: error.reason };
   }
 }

@@ -4,6 +4,7 @@ import type { Command } from '#core/command';
 import { InputError } from '#core/model';
 import files from '#texts/files';
 import { readAs } from '#files/read-file';
+import { storedParts } from '#files/stored-lesson';
 import type { WorkEntry } from '#files/work-format';
 import { validateText } from '#input/validate';
 import type { Scenario } from '#lessons/scenario';
@@ -49,7 +50,7 @@ export function readRunEntry({ key, text }: WorkEntry): CarriedRun {
 export function readLessonEntry({ key, text }: WorkEntry): Scenario {
   const id = key.slice(LESSON_KEY_PREFIX.length);
   if (!isUserLessonId(id) || !ID.test(id)) throw damaged();
-  return { ...readAs('lesson', { text, name: null }), id };
+  return { ...readAs('lesson', { text: storedParts(text).lessonText, name: null }), id };
 }
 
 export function readSolutionEntry({ key, text }: WorkEntry): readonly [string, Solution] {

@@ -3,6 +3,7 @@ import { FileError } from '#files/file-error';
 import { writeLesson } from '#files/lesson-format';
 import files from '#texts/files';
 import { readAs, type Source } from '#files/read-file';
+import { storedParts, storedText, withTitle } from '#files/stored-lesson';
 import type { WorkEntry } from '#files/work-format';
 import { historyKey, mergeDocuments, renaming, type Merged } from '#files/work-merge';
 import t from '#texts/work-file';
@@ -93,7 +94,8 @@ async function storedTexts(keyValue: KeyValue): Promise<Texts> {
 }
 
 function mergeLessons(texts: Texts, entries: readonly WorkEntry[]): readonly Merged[] {
-  const read = (text: string) => readAs('lesson', { text, name: null });
+  const read = (text: string) =>
+    readAs('lesson', { text: storedParts(text).lessonText, name: null });
   return mergeDocuments(texts, entries, {
     start: LESSON_KEY_PREFIX,
     titleOf(text) {
@@ -106,9 +108,12 @@ function mergeLessons(texts: Texts, entries: readonly WorkEntry[]): readonly Mer
     },
     adopted(text, { id, title }) {
       const lesson = read(text);
-      return lesson.id === id && lesson.title === title
-        ? text
-        : writeLesson({ ...lesson, id, title });
+      if (lesson.id === id && lesson.title === title) return text;
+      const { source } = storedParts(text);
+      return storedText({
+        source: source === null || lesson.title === title ? source : withTitle(source, title),
+        lessonText: writeLesson({ ...lesson, id, title }),
+      });
     },
   });
 }

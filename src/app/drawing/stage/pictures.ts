@@ -12,11 +12,12 @@ import { contentOf } from './content/partition';
 import { remembering, type Keyframe } from './motion/keyframe';
 
 export function pictureOf(
-  keyframe: Keyframe,
+  given: Keyframe,
   art: Artboard,
   attention: Attention = {},
   needs: ControlNeeds | null = null,
 ): Picture {
+  const keyframe = needs?.isForAuthor === true ? withAuthorsCards(given) : given;
   const { cluster, view } = keyframe.frame;
   return cluster === undefined
     ? partitionPicture(
@@ -25,6 +26,11 @@ export function pictureOf(
         needs,
       )
     : clusterPicture(clusterContentOf(keyframe, attention), art, needs);
+}
+
+function withAuthorsCards({ frame, ...keyframe }: Keyframe): Keyframe {
+  const unusedCards = frame.staging.unusedCards.filter((card) => card === 'consumer');
+  return { ...keyframe, frame: { ...frame, staging: { ...frame.staging, unusedCards } } };
 }
 
 /** Gives the picture at the end of a phase. A mark that has not changed stays the same object, so its nodes are not touched. */

@@ -3,6 +3,8 @@
  * mark, so a version's marks say what it was edited from, and the test knows which versions must be there.
  */
 import * as fc from 'fast-check';
+import { storedParts } from '#files/stored-lesson';
+import type { Tab } from '#worker/testing/worlds';
 import { expect, test } from 'vitest';
 import { readAs } from '#files/read-file';
 import { writePlaylist } from '#files/write-playlist';
@@ -32,7 +34,10 @@ async function workIn(browser: Browser): Promise<Work> {
     if (key === SOLVED_KEY) work.solved = text.split(' ');
     if (key.startsWith(PLAYLIST_START)) work.talk.set(key, readPlaylist(text).items[0]?.note ?? '');
     if (key.startsWith('lesson/'))
-      work.lesson.set(id, readAs('lesson', { text, name: null }).summary);
+      work.lesson.set(
+        id,
+        readAs('lesson', { text: storedParts(text).lessonText, name: null }).summary,
+      );
     if (/^run\/run-.*\/commands\/0$/.test(key))
       work.run.set(
         id,
@@ -42,12 +47,17 @@ async function workIn(browser: Browser): Promise<Work> {
   return work;
 }
 
+async function typeSummary(tab: Tab, id: string, summary: string): Promise<void> {
+  const { text: old, checksum } = await tab.ask({ type: 'loadLesson', id });
+  const text = old.replace(/^summary: .*/m, `summary: "${summary}"`);
+  await tab.ask({ type: 'saveLesson', id, text, checksum });
+}
+
 async function begin(browser: Browser): Promise<void> {
   await browser.visit(async (tab, work) => {
     work.update(`${PLAYLIST_START}p-0a0a0a0a`, () => talkText('0.'));
     const { id } = await tab.ask({ type: 'copyLesson', id: lesson.id });
-    const { lesson: copy, checksum } = await tab.ask({ type: 'loadLesson', id });
-    await tab.ask({ type: 'saveLesson', lesson: { ...copy, summary: '0.' }, checksum });
+    await typeSummary(tab, id, '0.');
     const options = { modelId: 'minikafka', config: PAIR, scenarioId: null, title: 'Run' };
     await tab.ask({ type: 'createRun', ...options });
     await tab.ask({ type: 'perform', command: produce('0.'), after: 0 });
@@ -63,12 +73,7 @@ async function edit(browser: Browser, kind: Kind, choice: number, mark: string):
     if (kind === 'talk') {
       work.update(id, (text) => talkText(`${marks}${mark}`, readPlaylist(text ?? '').title));
     } else if (kind === 'lesson') {
-      const { lesson: own, checksum } = await tab.ask({ type: 'loadLesson', id });
-      await tab.ask({
-        type: 'saveLesson',
-        lesson: { ...own, summary: `${marks}${mark}` },
-        checksum,
-      });
+      await typeSummary(tab, id, `${marks}${mark}`);
     } else {
       const { run } = await tab.ask({ type: 'openRun', runId: id, frame: null });
       await tab.ask({ type: 'perform', command: produce(mark), after: run.frames - 1 });

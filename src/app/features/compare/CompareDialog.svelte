@@ -9,7 +9,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { GENERATIONS } from '#models/kafka/versions';
   import t from '#texts/compare';
-  import { comparableSettings } from '../configuration/comparable-settings';
+  import { comparableSettings } from '#models/comparable-settings';
   import { openComparison } from '../../ui/routes/comparison-route';
 
   /** Asks what to show beside the open run. */

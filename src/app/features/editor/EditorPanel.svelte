@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { getRunContext } from '../../run/context';
   import { LessonEditor } from './editor.svelte';
-  import EditorTabs from './EditorTabs.svelte';
+  import EditorColumn from './EditorColumn.svelte';
 
   /** Loads a lesson into the editor. */
   const { lessonId, isShown }: { lessonId: string; isShown: boolean } = $props();
@@ -11,5 +11,5 @@
 </script>
 
 {#await opening then editor}
-  {#if editor !== null}<EditorTabs {editor} {isShown} />{/if}
+  {#if editor !== null}<EditorColumn {editor} {isShown} />{/if}
 {/await}

@@ -6,6 +6,8 @@ const STORAGE_KEY = 'isrscope.editor';
 
 /** Which lesson is being edited. The editor stays open across reloads, and shows whenever that lesson is on screen. */
 class Editing {
+  /** The editor's share of the window's width, in percent. */
+  width = $state(30);
   private lessonId = $state(readSaved(STORAGE_KEY));
 
   /** The id of the edited lesson if this is its run; otherwise null. */

@@ -1,295 +1,247 @@
+import { isolateHistory, redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
+import { Annotation, type EditorState, type TransactionSpec } from '@codemirror/state';
+import { EditorView, type ViewUpdate } from '@codemirror/view';
 import type { Command } from '#core/command';
-import type { CommandNumber } from '#core/ids';
-import type { AwaitedRecord } from '#lessons/awaited-record';
-import { insertCommand, type Cut } from '#lessons/edit';
-import { endAtLastStep, playsPastLastStep } from '#lessons/ending';
-import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
-import { TRY_LABEL, tryLabel } from '#input/try-position';
-import { optionsOf, valuesOf } from '#lessons/try-it/try-it';
-import type { EditedLesson, LessonReview } from '#worker/protocol/lessons';
-import { isOwn, tryItOf } from '#worker/protocol/run-kind';
-import type { RunContext } from '../../run/context';
-import { RejectedRequest } from '../../run/simulator';
-import { editing } from './editing.svelte';
+import { series } from '#i18n/words';
+import { TRY_LABEL } from '#input/try-position';
 import t from '#texts/editor';
+import type {
+  Added,
+  EditedLesson,
+  Offer,
+  OfferKind,
+  Place,
+  Vocabulary,
+} from '#worker/protocol/lessons';
+import { isOwn } from '#worker/protocol/run-kind';
+import type { RunContext } from '../../run/context';
+import { Draft } from './draft.svelte';
+import { editing } from './editing.svelte';
+import { cursorLine } from './text/line-kinds';
+import { setMistakes } from './text/mistakes';
+import { textState } from './text/state';
 
-const UNDO_MAX = 200;
-
-/** A changed lesson, and the command to show once its run has been recomputed. */
-export interface Edit {
-  readonly lesson: Scenario;
-  readonly commandNumber?: CommandNumber;
-}
+/** Marks a move of the cursor that follows the playhead, which must not move the playhead in turn. */
+const followsPlayhead = Annotation.define<true>();
 
 /** The editor that was open last. It keeps its undo history while the user presents the lesson or visits Learn. */
 let latest: LessonEditor | null = null;
 
-/** A lesson with its undo history. Every change is saved at once, and saves run one after the other. */
+/** Keeps a document's text and the stage in step: the stage shows the cursor's line, and the cursor follows the playhead. */
 export class LessonEditor {
-  lesson: Scenario;
-  /** Counts undos and redos, after which an input shows the lesson again instead of what was typed. */
-  restores = $state(0);
-  /** A lesson that was written to play on after its last step does so until its author says otherwise. */
-  private readonly playsOn: boolean;
-  private saved: EditedLesson;
-  private past = $state.raw<readonly Scenario[]>([]);
-  private future = $state.raw<readonly Scenario[]>([]);
-  private pending = $state(0);
-  /** The version of `lesson` that the worker accepted last. */
-  private accepted: Scenario;
-  /** The input that was typed into last. Consecutive changes of one input are undone together. */
-  private typedField: string | null = null;
-  private queue: Promise<unknown> = Promise.resolve();
-  /** The newest proposal. It replaces those of its input that still wait, and Undo waits for it. */
-  private proposed: { readonly field: string; readonly done: Promise<unknown> } | null = null;
-  private isRecomputing = false;
+  readonly draft: Draft;
+  state: EditorState;
+  /** What the stage or a button wrote last, for a screen reader. */
+  news = $state('');
+  private view: EditorView | null = null;
+  /** Those of the last text without errors. */
+  private places: readonly Place[];
+  private additions: Promise<unknown> = Promise.resolve();
 
-  readonly review: LessonReview = $derived.by(() => this.saved.review);
-  readonly canUndo = $derived(this.past.length > 0);
-  readonly canRedo = $derived(this.future.length > 0);
-  readonly status = $derived.by(() =>
-    this.pending > 0 ? 'saving' : this.saved.isStored ? 'saved' : 'notStored',
-  );
-  /** The command that ends at the playhead; -1 in the middle of a command. */
-  readonly currentCommand: CommandNumber = $derived.by(() =>
-    this.review.commands.findIndex(({ frame }) => frame === this.context.session.index),
-  );
+  readonly line: number = $derived.by(() => cursorLine(this.state));
+  readonly canUndo: boolean = $derived.by(() => undoDepth(this.state) > 0);
+  readonly canRedo: boolean = $derived.by(() => redoDepth(this.state) > 0);
 
   private constructor(
     private readonly context: RunContext,
-    saved: EditedLesson,
+    { text, vocabulary, ...saved }: EditedLesson & { text: string; vocabulary: Vocabulary },
   ) {
-    this.saved = $state.raw(saved);
-    this.lesson = $state.raw(saved.lesson);
-    this.accepted = saved.lesson;
-    this.playsOn = playsPastLastStep(saved.lesson);
+    const listener = EditorView.updateListener.of((update) => {
+      this.hear(update);
+    });
+    const effects = setMistakes.of(saved.mistakes);
+    this.state = $state.raw(textState(text, vocabulary, listener).update({ effects }).state);
+    this.places = saved.places ?? [];
+    this.draft = new Draft(
+      context.session,
+      saved,
+      () => this.state.doc.toString(),
+      (before) => this.showSaved(before),
+    );
   }
 
   /** Null if the lesson cannot be loaded; the session then shows why. */
   static async open(context: RunContext, id: string): Promise<LessonEditor | null> {
     const { session } = context;
-    await latest?.queue;
+    await latest?.draft.save();
     const isLoaded = await session.attempt(async () => {
-      const saved = await session.request({ type: 'loadLesson', id });
-      if (latest?.context === context && latest.saved.checksum === saved.checksum)
-        latest.saved = saved;
-      else latest = new LessonEditor(context, saved);
+      const loaded = await session.request({ type: 'loadLesson', id });
+      if (latest?.context !== context || latest.draft.saved.checksum !== loaded.checksum)
+        latest = new LessonEditor(context, loaded);
     });
     if (!isLoaded) editing.close();
     return isLoaded ? latest : null;
   }
 
-  /** A change of a text. `field` identifies its input. */
-  type(field: string, lesson: Scenario): void {
-    this.change(lesson, field);
-    void this.save();
-  }
-
-  /**
-   * Any other change. `make` runs once the earlier changes are saved, so that it sees their review. A change that is
-   * requested while another is being computed is dropped, because its command number may mean another command by then.
-   */
-  async edit(make: (lesson: Scenario) => Edit | Promise<Edit>): Promise<void> {
-    if (this.isRecomputing) return;
-    this.isRecomputing = true;
-    this.context.player.stop();
-    await this.queue;
-    await this.context.session.attempt(async () => {
-      const { lesson, commandNumber } = await make(this.lesson);
-      if (lesson !== this.lesson) this.change(lesson, null);
-      await this.save(commandNumber);
-    });
-    this.isRecomputing = false;
-  }
-
-  /**
-   * A change of an input whose value can be wrong. The worker checks it first, so a wrong one never enters the lesson
-   * or its history. Resolves with the reason, or with null once it is saved.
-   */
-  propose(field: string, make: (lesson: Scenario) => Scenario): Promise<string | null> {
-    const { session } = this.context;
-    const done: Promise<string | null> = this.enqueue(async () => {
-      if (this.proposed?.field === field && this.proposed.done !== done) return null;
-      const lesson = make(this.lesson);
-      if (JSON.stringify(lesson) === JSON.stringify(this.lesson)) return null;
-      try {
-        await session.request({ type: 'checkLesson', lesson });
-      } catch (error) {
-        if (error instanceof RejectedRequest) return error.failure.reason;
-        throw error;
-      }
-      // It is made again, because a text may have been typed during the check.
-      this.change(make(this.lesson), field);
-      if (!(await this.store())) return session.failure?.reason ?? null;
-      await this.showRun();
-      return null;
-    });
-    this.proposed = { field, done };
-    return done;
-  }
-
-  /** Opens the Try it, with its slider and its switch where they are if it still has those values. */
-  readonly showTryIt = async (): Promise<void> => {
-    const { session } = this.context;
-    const { id: scenarioId, tryIt } = this.saved.lesson;
-    if (tryIt === undefined) return;
-    const shown = tryItOf(session.run);
-    const stays =
-      shown &&
-      valuesOf(tryIt.slider).includes(shown.value) &&
-      optionsOf(tryIt).includes(shown.option);
-    await session.open({
-      type: 'openScenario',
-      scenarioId,
-      at: stays ? tryLabel(shown) : TRY_LABEL,
-    });
-  };
-
-  /** Ends a lesson at its last step, unless it was written to play on. */
-  readonly ended = (lesson: Scenario): Scenario =>
-    this.playsOn && lesson.afterEnd === undefined ? lesson : endAtLastStep(lesson);
-
-  /** The lesson with one more command at the playhead. */
-  async withCommandAtPlayhead(command: Command): Promise<Edit> {
-    const { cut } = await this.cutAtPlayhead();
-    return {
-      lesson: insertCommand(this.lesson, cut, command),
-      commandNumber: cut.commandNumber + 1,
+  /** Shows the text in an element. Only in a shadow root does CodeMirror add its styles in a way that the CSP allows. */
+  readonly attach = (host: HTMLElement): (() => void) => {
+    const { commands, session } = this.context;
+    const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+    const view = new EditorView({ state: this.state, root, parent: root });
+    this.view = view;
+    commands.insert = this.addCommand;
+    // The cursor of a new lesson starts in its first step, where the stage will write.
+    if (this.places.filter(({ isCommand }) => isCommand).length === 1 && !this.canUndo)
+      view.dispatch({ selection: { anchor: view.state.doc.length } });
+    view.focus();
+    return () => {
+      view.destroy();
+      this.view = null;
+      if (commands.insert === this.addCommand) commands.insert = null;
+      // Learn and presentations read the lesson's title and steps from the catalogue.
+      void this.draft.save().then(() => session.refreshCatalogue());
     };
-  }
-
-  readonly undo = async (): Promise<void> => {
-    await this.proposed?.done;
-    const previous = this.past.at(-1);
-    if (previous === undefined) return;
-    this.past = this.past.slice(0, -1);
-    this.future = [...this.future, this.lesson];
-    this.restore(previous);
   };
 
-  readonly redo = async (): Promise<void> => {
-    await this.proposed?.done;
-    const next = this.future.at(-1);
-    if (next === undefined) return;
-    this.future = this.future.slice(0, -1);
-    this.past = [...this.past, this.lesson];
-    this.restore(next);
+  readonly undo = (): void => {
+    if (this.view !== null) undo(this.view);
   };
 
-  /** Moves the playhead to the end of a command. */
-  async show(commandNumber: CommandNumber): Promise<void> {
-    this.context.player.stop();
-    await this.save(commandNumber);
+  readonly redo = (): void => {
+    if (this.view !== null) redo(this.view);
+  };
+
+  goTo(line: number, ...more: readonly TransactionSpec[]): void {
+    const { doc } = this.state;
+    const anchor = doc.line(Math.min(line, doc.lines)).to;
+    this.view?.dispatch({ selection: { anchor }, scrollIntoView: true }, ...more);
   }
 
-  /** Where a step that is marked at the playhead would end, and what has happened since the step before. */
-  async cutAtPlayhead(): Promise<{
-    readonly cut: Cut;
-    readonly sentence: string;
-    readonly name: string;
-  }> {
-    const { session } = this.context;
-    const { index: frame, run } = session;
-    const from = (run?.steps.findLast((step) => step.frame < frame)?.frame ?? -1) + 1;
-    return await session.request({ type: 'lessonCut', frame, from });
+  focus(): void {
+    this.view?.focus();
   }
 
-  /** The right answer to a question before a command, then plausible wrong ones. */
-  async answers(commandNumber: CommandNumber, about: Probe): Promise<readonly ProbeValue[]> {
-    const { id } = this.saved.lesson;
-    return (await this.context.session.request({ type: 'lessonAnswers', id, commandNumber, about }))
-      .answers;
+  /** Moves the cursor to the command that plays at a frame, unless its own line shows that command. */
+  follow(frame: number): void {
+    const isCurrent = this.draft.isCurrent && this.draft.saved.places !== null;
+    if (!isCurrent || this.context.session.run?.kind !== 'scenario') return;
+    const place =
+      frame === 0
+        ? this.places[0]
+        : this.places.find(({ at, isCommand }) => isCommand && Number(at) >= frame);
+    if (place !== undefined && place.at !== this.shown)
+      this.goTo(place.line, { annotations: followsPlayhead.of(true) });
   }
 
-  /** The write whose response a question before a command can ask about; null if there is none. */
-  async awaited(commandNumber: CommandNumber): Promise<AwaitedRecord | null> {
-    const { session } = this.context;
-    const id = await this.savedId();
-    let found: AwaitedRecord | null = null;
-    await session.attempt(async () => {
-      found = (await session.request({ type: 'lessonAwaited', id, commandNumber })).record;
+  /** What a button can add at the cursor. If there is nothing, a message says why. */
+  async offers(kind: OfferKind): Promise<readonly Offer[]> {
+    const { session, notify } = this.context;
+    let offers: readonly Offer[] = [];
+    await this.draft.save();
+    await session.busyWith(async () => {
+      const at = session.run?.kind === 'scenario' ? session.index : Infinity;
+      const { id } = this.draft.saved;
+      const found = await session.request({ type: 'lessonOffers', id, line: this.line, kind, at });
+      ({ offers } = found);
+      if (offers.length === 0) notify(found.reason);
     });
-    return found;
+    return offers;
   }
 
-  /** Resolves with the lesson's id once every change is saved. */
-  async savedId(): Promise<string> {
-    await this.queue;
-    return this.saved.lesson.id;
+  /** Adds a text, and selects its placeholder. `definition` is added at the end of the document. */
+  async add({ name, into, text, placeholder }: Offer, definition?: string): Promise<void> {
+    await this.write(() => ({ into, text }), { placeholder, definition });
+    this.news = t().wrote(name);
+    this.focus();
   }
 
-  private change(lesson: Scenario, field: string | null): void {
-    if (field === null || field !== this.typedField) {
-      this.past = [...this.past.slice(1 - UNDO_MAX), this.lesson];
+  private readonly addCommand = async (command: Command): Promise<void> => {
+    if (this.shown === 'try') this.context.notify(t().notInTryIt);
+    else {
+      const text = await this.write(() => ({ command, at: Number(this.shown) }));
+      this.news = t().wrote(series(text.split('\n').filter((line) => /^[^`]/.test(line))));
     }
-    this.future = [];
-    this.typedField = field;
-    this.lesson = lesson;
+  };
+
+  /** What the stage shows for the cursor's line. */
+  private get shown(): Place['at'] {
+    return this.places.findLast(({ line }) => line <= this.line)?.at ?? 0;
   }
 
-  /** Shows the first command that the undo or redo changes, so that the user sees its effect. */
-  private restore(lesson: Scenario): void {
-    const old = this.lesson;
-    this.restores += 1;
-    const changed = lesson.steps.findIndex((entry, index) => entry !== old.steps[index]) + 1;
-    this.typedField = null;
-    this.lesson = lesson;
-    this.context.player.stop();
-    void this.save(changed > 0 || lesson.start !== old.start ? changed : undefined);
-  }
-
-  private async save(commandNumber?: CommandNumber): Promise<void> {
-    await this.enqueue(async () => {
-      if (await this.store()) await this.showRun(commandNumber);
-    });
-  }
-
-  private enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
-    this.pending += 1;
-    const done = this.queue.then(work).finally(() => (this.pending -= 1));
-    this.queue = done.catch(() => undefined);
-    return done;
-  }
-
-  private async store(): Promise<boolean> {
-    const { lesson, context } = this;
-    if (lesson === this.accepted) return true;
-    const { checksum, lesson: stored } = this.saved;
-    const isAccepted = await context.session.attempt(async () => {
-      const request = { lesson: { ...lesson, id: stored.id }, checksum };
-      this.saved = await context.session.request({ type: 'saveLesson', ...request });
-      this.accepted = lesson;
-    });
-    if (!isAccepted) {
-      // The session shows why. The rejected change must not block later ones, and Redo still has it.
-      if (this.past.at(-1) === this.accepted) this.past = this.past.slice(0, -1);
-      this.future = [...this.future, this.lesson];
-      this.typedField = null;
-      this.lesson = this.accepted;
-    } else if (this.saved.lesson.id !== stored.id) {
-      await this.showRun(undefined, stored.id);
-      editing.open(this.saved.lesson.id);
-      context.notify(t().changedInAnotherTab);
-    }
-    return isAccepted;
-  }
-
-  /** Opens the lesson's run if its commands have changed, unless the user has left the lesson `shownId`. */
-  private async showRun(
-    commandNumber?: CommandNumber,
-    shownId = this.saved.lesson.id,
-  ): Promise<void> {
+  /** Additions wait for each other, because each is placed in the stored text. Resolves with what it wrote. */
+  private write(
+    added: () => Added,
+    {
+      placeholder,
+      definition,
+    }: Partial<Record<'placeholder' | 'definition', string | undefined>> = {},
+  ): Promise<string> {
     const { session } = this.context;
-    const { lesson, runId, review } = this.saved;
-    if (session.run === null || isOwn(session.run) || session.run.scenarioId !== shownId) return;
-    if (session.run.kind === 'tryIt' && lesson.tryIt && commandNumber === undefined)
-      return this.showTryIt();
-    const last = review.commands.at(-1)?.frame ?? 0;
-    const frame =
-      commandNumber === undefined ? undefined : (review.commands[commandNumber]?.frame ?? last);
-    if (session.run.runId !== runId) {
-      const at = frame ?? Math.min(session.index, last);
-      await session.open({ type: 'openScenario', scenarioId: lesson.id, at });
-    } else if (frame !== undefined) await session.seek(frame);
+    const written = this.additions.then(async () => {
+      let text = '';
+      await session.busyWith(async () => {
+        // The user may type while the worker looks for the place.
+        for (let doc = null; doc !== this.state.doc;) {
+          await this.draft.save();
+          if (this.draft.hasFailed) return;
+          ({ doc } = this.state);
+          const { id } = this.draft.saved;
+          const found = await session.request({
+            type: 'lessonInsertion',
+            id,
+            line: this.line,
+            added: added(),
+          });
+          if (doc !== this.state.doc) continue;
+          ({ text } = found);
+          const from = found.line === 0 ? 0 : doc.line(found.line).to;
+          const start = placeholder === undefined ? -1 : text.indexOf(placeholder);
+          const ending =
+            definition === undefined ? [] : { from: doc.length, insert: `\n${definition}\n` };
+          this.view?.dispatch({
+            changes: [{ from, insert: text }, ending],
+            selection:
+              start < 0
+                ? { anchor: from + found.cursor }
+                : { anchor: from + start, head: from + start + (placeholder?.length ?? 0) },
+            annotations: isolateHistory.of('full'),
+            scrollIntoView: true,
+          });
+          break;
+        }
+        await this.draft.save();
+      });
+      return text;
+    });
+    this.additions = written.catch(() => undefined);
+    return written;
+  }
+
+  private hear({ state, docChanged, transactions }: ViewUpdate): void {
+    const { shown } = this;
+    this.state = state;
+    const isFollowing = transactions.some((each) => each.annotation(followsPlayhead));
+    if (docChanged) this.draft.changed();
+    else if (!isFollowing && this.draft.isCurrent && this.shown !== shown) void this.show();
+  }
+
+  private async showSaved(before: EditedLesson): Promise<void> {
+    const { id, places, mistakes } = this.draft.saved;
+    const effects = setMistakes.of(mistakes);
+    if (this.view === null) this.state = this.state.update({ effects }).state;
+    else this.view.dispatch({ effects });
+    this.places = places ?? this.places;
+    if (places !== null || id !== before.id) await this.show(before.id, { isChanged: true });
+    if (id === before.id) return;
+    editing.open(id);
+    this.context.notify(t().changedInAnotherTab);
+  }
+
+  /** Puts the cursor's line on the stage, unless the user has left the lesson `shownId`. */
+  private async show(shownId = this.draft.saved.id, { isChanged = false } = {}): Promise<void> {
+    const { session, player } = this.context;
+    const { run } = session;
+    const { id: scenarioId, runId } = this.draft.saved;
+    const { shown } = this;
+    if (run === null || isOwn(run) || run.scenarioId !== shownId) return;
+    if (shown !== 'try' && run.runId === runId) player.seek(shown);
+    else if (shown !== 'try' || run.kind !== 'tryIt' || isChanged) {
+      player.stop();
+      await session.open({
+        type: 'openScenario',
+        scenarioId,
+        at: shown === 'try' ? TRY_LABEL : shown,
+      });
+    }
   }
 }

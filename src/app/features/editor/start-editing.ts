@@ -18,8 +18,6 @@ export async function startEditing({ session, player }: RunContext): Promise<voi
     const { run, index } = session;
     if (run === null) return;
     const source = isOwn(run) ? null : run.scenarioId;
-    // This rejects a lesson that the editor cannot keep whole, before a copy is made.
-    if (source !== null) await session.request({ type: 'loadLesson', id: source });
     if (source !== null && isOwnLessonId(source)) {
       editing.open(source);
       return;
@@ -29,5 +27,14 @@ export async function startEditing({ session, player }: RunContext): Promise<voi
       : session.request({ type: 'copyLesson', id: source }));
     editing.open(id);
     await session.open({ type: 'openScenario', scenarioId: id, at: source === null ? 0 : index });
+  });
+}
+
+/** Opens the editor on a new document. */
+export async function startNewLesson({ session, runs }: RunContext): Promise<void> {
+  await session.attempt(async () => {
+    const { id } = await session.request({ type: 'newLesson' });
+    editing.open(id);
+    runs.openScenario(id);
   });
 }

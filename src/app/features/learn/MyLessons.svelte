@@ -32,8 +32,8 @@
   }
 </script>
 
-{#snippet fileActions(id: string, title: string)}
-  <button type="button" onclick={() => downloadLesson(session, id)}>{t().download}</button>
+{#snippet fileActions(id: string, title: string, type: 'exportLesson' | 'exportMarkdown')}
+  <button type="button" onclick={() => downloadLesson(session, id, type)}>{t().download}</button>
   <!-- The second half of a double click would delete the lesson again, or the one that has taken its place. -->
   <button type="button" onclick={({ detail }) => detail < 2 && list.delete(id, title)}>
     {t().delete}
@@ -82,7 +82,7 @@
               <button type="button" onclick={edit.bind(null, id)}>{t().edit}</button>
               <button type="button" onclick={() => (renaming = { id, title })}>{t().rename}</button>
               <button type="button" onclick={() => list.duplicate(id)}>{t().duplicate}</button>
-              {@render fileActions(id, title)}
+              {@render fileActions(id, title, 'exportMarkdown')}
             </div>
           {/if}
         </li>
@@ -91,7 +91,7 @@
         <li class="inline">
           <p class="damaged">{t().damaged(id, problem)}</p>
           <div class="inline" role="group" aria-label={t().actionsFor(id)}>
-            {@render fileActions(id, id)}
+            {@render fileActions(id, id, 'exportLesson')}
           </div>
         </li>
       {/each}

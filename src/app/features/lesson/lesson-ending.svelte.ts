@@ -42,8 +42,9 @@ export class LessonEnding {
 
   /** The lesson's next command, while the learner is asked to give it on the stage. */
   readonly invitation: Invitation | undefined = $derived.by(() => {
-    const { session, player, prompts, diagram } = this.context;
+    const { session, player, prompts, diagram, commands } = this.context;
     const hasPrompt =
+      commands.insert !== null ||
       prompts.current !== null ||
       prompts.isCovered ||
       this.part !== null ||

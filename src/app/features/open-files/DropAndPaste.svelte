@@ -13,7 +13,7 @@
   let isOwnDrag = false;
 
   function isTextField(target: EventTarget | null): boolean {
-    return target instanceof Element && target.matches(':read-write, textarea');
+    return target instanceof Element && target.matches(':read-write, textarea, [data-text-field]');
   }
 
   function carriesLink({ dataTransfer, target }: DragEvent): boolean {
@@ -30,6 +30,8 @@
 
   function drop(event: DragEvent): void {
     over = null;
+    // The editor takes pictures.
+    if (event.defaultPrevented) return;
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0 && !carriesLink(event)) return;
     event.preventDefault();

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Command } from '#core/command';
 import type { TrackHandle } from '#engine/track-handle';
 import { offeredCommand } from '#models/index';
 import { previewResponse } from '#worker/frames/preview';
-import { formValuesOf } from '../editor/command-values';
 import { commandFrom } from './command-form';
 import { menuOf } from './menu';
 import { reassignmentValues } from './reassignment';
@@ -59,11 +57,4 @@ test('an impossible rate is rejected with the reason', async () => {
     });
   }
   expect(typed(track, {})).toEqual({ command: { type: 'reassign', replicas: [1, 2, 3] } });
-});
-
-test('the lesson editor shows a throttle in the unit of the form', async () => {
-  const track = await sandboxWith({});
-  const command: Command = { type: 'reassign', replicas: [1, 2], throttle: 1_500_000 };
-  const values = formValuesOf('kafka', command, { view: track.end.view, produced: 0 });
-  expect(typed(track, values)).toEqual({ command });
 });

@@ -9,7 +9,7 @@
   import { getUiContext } from '../../ui/context';
   import { contentTitle } from '../../ui/routes/content-pages';
   import SketchCard from '../../ui/SketchCard.svelte';
-  import { startEditing } from '../editor/start-editing';
+  import { startEditing, startNewLesson } from '../editor/start-editing';
   import { learnEntries } from '../learn/entries.svelte';
   import MyLessons from '../learn/MyLessons.svelte';
   import { OwnLessonList } from '../learn/own-lessons.svelte';
@@ -63,6 +63,15 @@
         {/each}
       </select>
       <button type="button" class="large" onclick={() => begin(use)}>{t()[`${use}Action`]}</button>
+      {#if use === 'lesson'}
+        <button
+          type="button"
+          class="large"
+          onclick={({ detail }) => detail < 2 && startNewLesson(context)}
+        >
+          {t().newLesson}
+        </button>
+      {/if}
     </SketchCard>
   {/each}
   {#each listingsIn('teach') as { href, title, summary, action, related } (href)}

@@ -12,7 +12,7 @@ import { AWAITED_KINDS, isAwaitedEvent } from './awaited-events';
 import { partitionInputs } from './target-inputs';
 
 /** The conditions on the cluster's state. The reference shows the comment on each. */
-const STATE_KINDS = [
+export const STATE_KINDS = [
   // The controller's ISR differs from the one at the start of the command.
   'isrChange',
   // The controller names another leader, or none.

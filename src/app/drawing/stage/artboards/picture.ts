@@ -47,6 +47,8 @@ export interface Places {
 
 /** The page's controls, for which the artboard keeps room. */
 export interface ControlNeeds {
+  /** An author needs the producer and the controller before the lesson uses them. */
+  readonly isForAuthor?: boolean;
   /** The things that have controls. */
   readonly things: readonly ControlledThing[];
   /** How many lines of controls the producer has. */

@@ -46,7 +46,10 @@ export function stageControls(
   if (view === null) return undefined;
   return {
     layer,
-    needs: controlNeeds(view, controls.kinds, isSmall || touch.current),
+    needs: {
+      ...controlNeeds(view, controls.kinds, isSmall || touch.current),
+      isForAuthor: commands.insert !== null,
+    },
     onlink({ broker: from, peer: to, isolated }, anchor) {
       if (isolated !== undefined) {
         commands.perform({ type: 'reconnect', node: isolated });

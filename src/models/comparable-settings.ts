@@ -1,6 +1,6 @@
 import type { ClientConfig } from '#core/clients-view';
-import { configFormOf } from '#models/config-forms';
-import type { RunInfo } from '#worker/protocol/index';
+import type { ClusterConfig } from '#core/model';
+import { configFormOf } from './config-forms';
 import t from '#texts/configuration';
 
 /** A setting that a comparison can change. */
@@ -16,7 +16,11 @@ const ACKS = ['all', '1', '0'];
 
 /** The settings of a run other than its Kafka version. `producer` has those of its first simulated producer. */
 export function comparableSettings(
-  { modelId, config, newestAcks }: Pick<RunInfo, 'modelId' | 'config' | 'newestAcks'>,
+  {
+    modelId,
+    config,
+    newestAcks,
+  }: { modelId: string; config: ClusterConfig; newestAcks: string | null },
   producer: ClientConfig | undefined,
 ): readonly ComparableSetting[] {
   const fields = configFormOf(modelId).fields(config);

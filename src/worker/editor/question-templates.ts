@@ -1,23 +1,15 @@
 import type { BrokerId } from '#core/ids';
 import { inQuotes } from '#i18n/words';
 import type { AwaitedRecord } from '#lessons/awaited-record';
-import { CHOICES_MAX } from '#lessons/lesson-limits';
-import { sameValue } from '#lessons/probe';
-import {
-  PARTITION_COUNTS,
-  type Probe,
-  type ProbeValue,
-  type Question,
-  type Scenario,
-} from '#lessons/scenario';
+import { PARTITION_COUNTS, type Probe, type Scenario } from '#lessons/scenario';
 import { modelOf } from '#models/index';
 import targets from '#texts/targets';
-import t from '#texts/editor';
+import t from '#texts/offers';
 
 const VALUE_SHOWN = 40;
 
 /** Something that a prediction can ask about, with a question to start from. */
-export interface QuestionTemplate {
+interface QuestionTemplate {
   readonly name: string;
   readonly ask: string;
   readonly about: Probe;
@@ -109,12 +101,4 @@ function responseTemplates(awaited: AwaitedRecord | null): readonly QuestionTemp
   const record = inQuotes(String(values[0]).slice(0, VALUE_SHOWN));
   const ask = about.of === 'callback' ? t().callbackQuestion(record) : t().responseQuestion(record);
   return [{ name: t().responseTemplate(record), ask, about }];
-}
-
-/** Adds the first of some answers that a question does not offer yet. In a full question it replaces the last choice. */
-export function withNextAnswer(question: Question, answers: readonly ProbeValue[]): Question {
-  const { choices } = question;
-  const answer = answers.find((each) => !choices.some((choice) => sameValue(choice.answer, each)));
-  if (answer === undefined) return question;
-  return { ...question, choices: [...choices.slice(0, CHOICES_MAX - 1), { answer }] };
 }

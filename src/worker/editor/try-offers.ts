@@ -2,21 +2,16 @@
 import type { ClientConfig } from '#core/clients-view';
 import type { Command } from '#core/command';
 import type { Scenario } from '#lessons/scenario';
-import { longestDurationOf, type Slider, type Switch, type TryIt } from '#lessons/try-it/try-it';
+import { longestDurationOf, type Slider, type TryIt } from '#lessons/try-it/try-it';
 import { commandLabel, modelOf } from '#models/index';
-import { comparableSettings } from '../configuration/comparable-settings';
-import t from '#texts/try-form';
+import { comparableSettings } from '#models/comparable-settings';
+import t from '#texts/offers';
 
 /** A lesson ends soon after its last event, but a longer or later fault needs time to take effect. */
 const AFTERMATH: Command = { type: 'advanceClock', ms: 30_000 };
 
-export interface Offers {
-  readonly sliders: readonly Slider[];
-  readonly switches: readonly Switch[];
-}
-
-function commandsOf({ tryIt, steps }: Scenario): readonly Command[] {
-  return tryIt?.commands ?? [...steps.map(({ command }) => asOutage(command)), AFTERMATH];
+function commandsOf({ steps }: Scenario): readonly Command[] {
+  return [...steps.map(({ command }) => asOutage(command)), AFTERMATH];
 }
 
 /** A dropped connection does its harm however short it is, so its chart would be flat. */
@@ -26,9 +21,8 @@ function asOutage(command: Command): Command {
 }
 
 /** `producer` has the settings of the first simulated producer. */
-export function offersOf(lesson: Scenario, producer: ClientConfig | undefined): Offers {
-  const { modelId, tryIt } = lesson;
-  const config = tryIt?.config ?? lesson.config;
+export function slidersOf(lesson: Scenario, producer: ClientConfig | undefined): readonly Slider[] {
+  const { modelId, config } = lesson;
   const commands = commandsOf(lesson);
   // Twenty values over about the first two thirds of the run.
   const stepMs = 1_000 * Math.max(1, Math.round(longestDurationOf(commands) / 30_000));
@@ -61,21 +55,10 @@ export function offersOf(lesson: Scenario, producer: ClientConfig | undefined): 
     const step = Math.max(1, Math.round(Number(start) / 10));
     return { label, varies, unit: 'ms', from: 3 * step, to: 20 * step, step };
   });
-  const switches = settings.map(({ name, label, start, choices }): Switch => {
-    const others =
-      choices.length > 0
-        ? choices.slice(0, 2).map(({ value }) => value)
-        : [`${2 * Number(start) || 1}`];
-    return {
-      label,
-      varies: { of: 'setting', name },
-      options: [start, ...others].map((value) => ({ value })),
-    };
-  });
-  return { sliders: [...faults, ...numbers], switches };
+  return [...faults, ...numbers];
 }
 
 export function newTryIt(lesson: Scenario, slider: Slider): TryIt {
   const commands = commandsOf(lesson);
-  return { question: '', commands, slider, outcome: 'producerWait', regions: [] };
+  return { question: t().tryQuestion, commands, slider, outcome: 'producerWait', regions: [] };
 }

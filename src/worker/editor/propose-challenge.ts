@@ -7,7 +7,7 @@
  * not need are then left out.
  */
 import { isLive, type Command, isWait } from '#core/command';
-import type { Ms, CommandNumber } from '#core/ids';
+import type { CommandNumber, FrameIndex, Ms } from '#core/ids';
 import { forkAt } from '#engine/fork';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
@@ -17,10 +17,12 @@ import { goalsBetween } from '#lessons/goals-between';
 import { LESSON_TEXT_MAX, SOLUTION_MOVES_MAX } from '#lessons/lesson-limits';
 import type { Challenge, Scenario } from '#lessons/scenario';
 import { commandSentence, offeredTypes } from '#models/index';
-import t from '#texts/own-lessons';
-import type { GoalChoice, ProposedChallenge } from '../protocol/lessons';
+import t from '#texts/offers';
 import { SETTLE_MS } from '../scenarios/attempt';
 import { afterWaiting, solves } from '../scenarios/solution';
+
+/** The proposed challenge, or the reason why the chosen state cannot be a goal. */
+type ProposedChallenge = { readonly challenge: Challenge } | { readonly reason: string };
 
 /** A longer list of moves is not searched for a solution, since shortening it takes a replay for each move. */
 const SEARCHED_MOVES_MAX = 3 * SOLUTION_MOVES_MAX;
@@ -39,17 +41,14 @@ const LIVE_CALLS: readonly Command[] = [
 export function* proposingChallenge(
   lesson: Scenario,
   whole: TrackHandle,
-  { frame, from }: GoalChoice,
+  frame: FrameIndex,
 ): Generator<number, ProposedChallenge> {
   // A run cannot stop in the middle of a command or of one message's effects, so the goal is the next possible state.
   const fork = forkAt(whole, frame);
   const track = fork.track.upTo(fork.commandNumber);
   const end = track.frame(track.frameCount - 1);
   const starts = lessonStepsOf(lesson)
-    .filter(
-      ({ commandNumber, step }) =>
-        commandNumber < fork.commandNumber && (from ?? step.label) === step.label,
-    )
+    .filter(({ commandNumber }) => commandNumber < fork.commandNumber)
     .reverse();
   let reason = starts.length === 0 ? t().goalBeforeStart : t().goalAlreadyMet;
   for (const [index, { commandNumber, step }] of starts.entries()) {

@@ -1,0 +1,187 @@
+<script lang="ts">
+  import Redo from '@lucide/svelte/icons/redo-2';
+  import Undo from '@lucide/svelte/icons/undo-2';
+  import { untrack } from 'svelte';
+  import { fileNameOf } from '#i18n/file-name';
+  import t from '#texts/editor';
+  import { getRunContext } from '../../run/context';
+  import { saveFile } from '../../run/run-files';
+  import { actionOf, pressOf } from '../../ui/keys';
+  import AddButtons from './AddButtons.svelte';
+  import { addPictures, picturesIn } from './add-pictures';
+  import { editing } from './editing.svelte';
+  import type { LessonEditor } from './editor.svelte';
+  import WidthHandle from './WidthHandle.svelte';
+
+  /** The document's text, between its title and the buttons that write into it. */
+  const { editor, isShown }: { editor: LessonEditor; isShown: boolean } = $props();
+  const context = getRunContext();
+  const { session, notify } = context;
+  const { draft } = untrack(() => editor);
+  const { mistakes } = $derived(draft.saved);
+  const mistake = $derived(mistakes.find(({ line }) => line === editor.line) ?? mistakes[0]);
+
+  $effect(() => {
+    const { index } = session;
+    untrack(() => {
+      editor.follow(index);
+    });
+  });
+
+  /** There is one history, also while the focus is on the stage. */
+  function keydown(event: KeyboardEvent): void {
+    const action = isShown ? actionOf(pressOf(event))?.do : undefined;
+    if (action !== 'undo' && action !== 'redo') return;
+    event.preventDefault();
+    event.stopPropagation();
+    editor[action]();
+  }
+
+  /** Wherever a picture is pasted or dropped, it goes into the cursor's step. The page opens any other file. */
+  function takePictures(event: ClipboardEvent | DragEvent): void {
+    const pictures = picturesIn(
+      'clipboardData' in event ? event.clipboardData : event.dataTransfer,
+    );
+    if (pictures.length === 0) return;
+    event.preventDefault();
+    void addPictures(editor, pictures, context);
+  }
+
+  /** The text in the editor, which the browser may have failed to store. */
+  function download(): void {
+    saveFile(fileNameOf(session.run?.title ?? '', 'md'), editor.state.doc.toString());
+  }
+
+  async function close(): Promise<void> {
+    await draft.save();
+    notify(draft.status === 'notStored' ? t().notStoredAdvice : t().savedInMyLessons, {
+      label: t().download,
+      run: download,
+    });
+    editing.close();
+    document.getElementById('next-button')?.focus();
+  }
+</script>
+
+<svelte:window
+  onkeydowncapture={keydown}
+  onpastecapture={takePictures}
+  ondropcapture={takePictures}
+  onbeforeunload={(event) => {
+    void draft.save();
+    if (draft.status === 'notStored') event.preventDefault();
+  }}
+/>
+
+<WidthHandle />
+<header class="inline">
+  <div>
+    <p>{t().yourLesson} · <span data-testid="save-status">{t()[draft.status]}</span></p>
+    <h2>{session.run?.title}</h2>
+  </div>
+  <button
+    type="button"
+    class="quiet"
+    aria-label={t().undo}
+    title={t().undo}
+    aria-disabled={!editor.canUndo}
+    onclick={editor.undo}
+  >
+    <Undo />
+  </button>
+  <button
+    type="button"
+    class="quiet"
+    aria-label={t().redo}
+    title={t().redo}
+    aria-disabled={!editor.canRedo}
+    onclick={editor.redo}
+  >
+    <Redo />
+  </button>
+  <button type="button" onclick={close}>{t().done}</button>
+</header>
+<div
+  class="text"
+  data-text-field
+  {@attach (host: HTMLElement) => untrack(() => editor.attach(host))}
+></div>
+<footer>
+  <div
+    class={['request-box', mistake && (mistake.isError ? 'tone-bad' : 'tone-warn')]}
+    role="status"
+    data-testid="editor-message"
+  >
+    {#if draft.status === 'notStored'}
+      {t().notStoredAdvice}
+      <button type="button" class="link" onclick={download}>{t().download}</button>
+    {:else if mistake === undefined}
+      {t().hint}
+    {:else}
+      <button
+        type="button"
+        class="link"
+        onclick={() => {
+          editor.goTo(mistake.line);
+          editor.focus();
+        }}
+      >
+        {t().line(mistake.line)}
+      </button>
+      {mistake.sentence}
+      {#if mistakes.length > 1}{t().moreMistakes(mistakes.length - 1)}{/if}
+      {#if mistake.isError}{t().lastGoodRun}{/if}
+    {/if}
+  </div>
+  <p class="visually-hidden" role="status">{editor.news}</p>
+  <AddButtons {editor} ondownload={download} />
+</footer>
+
+<style>
+  header {
+    flex-wrap: nowrap;
+    gap: var(--space-1);
+    padding: var(--space-2) var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  header div {
+    flex: 1;
+    min-width: 0;
+  }
+  header p,
+  h2 {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  header p {
+    color: var(--ink2);
+    font-size: var(--text-xs);
+    font-weight: 600;
+  }
+  h2 {
+    font-size: var(--text-l);
+  }
+  .quiet {
+    padding-inline: 6px;
+  }
+  .text {
+    flex: 1;
+    min-height: 0;
+  }
+  footer {
+    display: grid;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-4);
+    border-top: 1px solid var(--line);
+  }
+  .request-box {
+    max-height: 7lh;
+    overflow-y: auto;
+    background: var(--tone-bg, var(--accent-bg));
+    font-size: var(--text-s);
+  }
+  .link {
+    min-height: 0;
+  }
+</style>

@@ -1,0 +1,76 @@
+import type { EditedLesson } from '#worker/protocol/lessons';
+import type { Session } from '../../run/session.svelte';
+
+/** A pause in typing, and the longest that typing without one stays unsaved. */
+const PAUSE_MS = 150;
+const UNSAVED_MS = 1_000;
+
+/** Stores a text as it is typed. There is one save at a time, which takes the newest text. */
+export class Draft {
+  saved: EditedLesson;
+  /** Whether the text has changed since the last save began. */
+  private isDirty = $state(false);
+  private saving = $state.raw<Promise<void> | null>(null);
+  /** True from the start of a save until the worker has accepted it. */
+  hasFailed = $state(false);
+  private timer = 0;
+  private dirtySince = 0;
+
+  readonly status = $derived.by(() => {
+    if (!this.isCurrent) return 'saving';
+    return this.saved.isStored && !this.hasFailed ? 'saved' : 'notStored';
+  });
+
+  /** `onsaved` is called once the newest text is stored, with what was stored before. */
+  constructor(
+    private readonly session: Session,
+    saved: EditedLesson,
+    private readonly text: () => string,
+    private readonly onsaved: (before: EditedLesson) => Promise<void>,
+  ) {
+    this.saved = $state.raw(saved);
+  }
+
+  /** Whether `saved` describes the text in the editor. */
+  get isCurrent(): boolean {
+    return !this.isDirty && this.saving === null;
+  }
+
+  changed(): void {
+    const now = performance.now();
+    if (!this.isDirty) this.dirtySince = now;
+    this.isDirty = true;
+    clearTimeout(this.timer);
+    const waitMs = Math.min(PAUSE_MS, this.dirtySince + UNSAVED_MS - now);
+    this.timer = window.setTimeout(() => void this.save(), waitMs);
+  }
+
+  /** Resolves once the newest text is stored and shown, or has failed to be. */
+  readonly save = async (): Promise<void> => {
+    clearTimeout(this.timer);
+    if (this.isDirty) this.saving ??= this.saveNewest().finally(() => (this.saving = null));
+    await this.saving;
+  };
+
+  private async saveNewest(): Promise<void> {
+    const { session } = this;
+    await session.busyWith(async () => {
+      let before = this.saved;
+      while (this.takeChange()) {
+        const { id, checksum } = this.saved;
+        this.hasFailed = true;
+        this.saved = await session.request({ type: 'saveLesson', id, checksum, text: this.text() });
+        this.hasFailed = false;
+        if (this.isDirty) continue;
+        await this.onsaved(before);
+        before = this.saved;
+      }
+    });
+  }
+
+  private takeChange(): boolean {
+    const { isDirty } = this;
+    this.isDirty = false;
+    return isDirty;
+  }
+}

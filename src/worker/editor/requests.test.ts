@@ -1,0 +1,254 @@
+import { readFileSync } from 'node:fs';
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { scenarios } from '#content/catalogue';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import { writeLesson } from '#files/lesson-format';
+import { readAs } from '#files/read-file';
+import { readShareCode } from '#files/share-code';
+import { plantedDocument } from '#files/testing/planted';
+import { lessonStepsOf } from '#lessons/check';
+import { sampled } from '#testing/sweep';
+import type { Added, OfferKind } from '../protocol/lessons';
+import { MemoryKeyValue } from '../storage/memory-key-value';
+import { openTab, type Tab } from '../testing/worlds';
+
+const sample = (name: string) => readFileSync(`src/files/markdown/testing/${name}.md`, 'utf8');
+
+const FAILOVER = `---
+title: Mine
+---
+
+Three brokers.
+
+## A write
+
+\`\`\`run
+# Only the author reads this comment.
+produce a
+wait until acknowledgement
+\`\`\`
+
+Saved.
+
+## The leader crashes
+
+\`\`\`run
+crash 1
+wait until election
+\`\`\`
+`;
+
+function browser() {
+  const store = new MemoryKeyValue();
+  return () => openTab({ scenarios, openStore: () => Promise.resolve(store) });
+}
+
+/** A document in the editor, as the page drives it. Without a text, it is a new one. */
+async function editorOf(tab: Tab, text?: string) {
+  const { id } = await (text === undefined
+    ? tab.ask({ type: 'newLesson' })
+    : tab.ask({ type: 'addLesson', text, name: 'mine.md', keep: true }));
+  const loaded = await tab.ask({ type: 'loadLesson', id });
+  const editor = {
+    id,
+    text: loaded.text,
+    saved: loaded as Omit<typeof loaded, 'text' | 'vocabulary'>,
+    lineOf: (part: string) => editor.text.slice(0, editor.text.indexOf(part)).split('\n').length,
+    lesson: async () => readAs('lesson', await tab.ask({ type: 'exportLesson', id })),
+    frameAt: (line: number) =>
+      Number(editor.saved.places?.findLast((each) => each.line <= line && each.at !== 'try')?.at),
+    async type(typed: string) {
+      editor.text = typed;
+      const { checksum } = editor.saved;
+      editor.saved = await tab.ask({ type: 'saveLesson', id, text: typed, checksum });
+    },
+    offers: (kind: OfferKind, line: number) =>
+      tab.ask({ type: 'lessonOffers', id, kind, line, at: editor.frameAt(line) }),
+    async add(line: number, added: Added) {
+      const found = await tab.ask({ type: 'lessonInsertion', id, line, added });
+      const at = editor.text.split('\n').slice(0, found.line).join('\n').length;
+      await editor.type(editor.text.slice(0, at) + found.text + editor.text.slice(at));
+      return found.text;
+    },
+    act: (line: number, command: Command) =>
+      editor.add(line, { command, at: editor.frameAt(line) }),
+  };
+  return editor;
+}
+
+describe('a text with mistakes', () => {
+  const BROKEN = FAILOVER.replace('crash 1', 'crsh 1').replace('produce a', 'produce a acks=7x 1=');
+
+  test('has each marked on its line, and keeps the last good run', async () => {
+    const editor = await editorOf(browser()(), FAILOVER);
+    const { runId } = editor.saved;
+    await editor.type(BROKEN);
+    expect(editor.saved).toMatchObject({ runId, places: null, isStored: true });
+    expect(editor.saved.mistakes).toMatchObject([
+      { line: editor.lineOf('produce a'), isError: true },
+      { line: editor.lineOf('crsh'), sentence: expect.stringContaining('crash'), isError: true },
+    ]);
+  });
+
+  test('survives another tab, a rename, a copy, a deletion and a work file', async () => {
+    const newTab = browser();
+    const editor = await editorOf(newTab(), FAILOVER);
+    const { id } = editor;
+    await editor.type(BROKEN);
+    const tab = newTab();
+    const textOf = async (of: string, from = tab) =>
+      (await from.ask({ type: 'loadLesson', id: of })).text;
+    expect(await textOf(id)).toBe(BROKEN);
+    await tab.ask({ type: 'renameLesson', id, title: 'A: “$&”' });
+    const renamed = BROKEN.replace('title: Mine', () => 'title: "A: “$&”"');
+    expect(await textOf(id)).toBe(renamed);
+    const copy = await tab.ask({ type: 'copyLesson', id });
+    expect(await textOf(copy.id)).toBe(renamed.replace('”"', '” (copy)"'));
+    await tab.ask({ ...(await tab.ask({ type: 'deleteLesson', id })), type: 'restoreLesson', id });
+    const { text } = await tab.ask({ type: 'saveWork', entries: [] });
+    const elsewhere = browser()();
+    const { entries } = await elsewhere.ask({ type: 'readWork', text, name: null });
+    await elsewhere.ask({ type: 'mergeWork', entries, name: null });
+    expect(await textOf(id, elsewhere)).toBe(renamed);
+  });
+
+  test.each(['', '```run', '---', '{', '## A\n```predict\n```', '<!--', '\0'])(
+    'is stored, also if it is only %j',
+    async (text) => {
+      const newTab = browser();
+      const editor = await editorOf(newTab(), FAILOVER);
+      await editor.type(text);
+      expect(editor.saved.mistakes).toContainEqual(expect.objectContaining({ isError: true }));
+      expect((await newTab().ask({ type: 'loadLesson', id: editor.id })).text).toBe(text);
+    },
+  );
+});
+
+test('neither a link nor a JSON file has the comments of the text', async () => {
+  const tab = browser()();
+  const { id } = await editorOf(tab, FAILOVER);
+  const code = defined((await tab.ask({ type: 'portableId', id, frame: null })).id);
+  for (const { text } of [await readShareCode(code), await tab.ask({ type: 'exportLesson', id })]) {
+    expect(text).toContain('Saved.');
+    expect(text).not.toContain('Only the author');
+  }
+});
+
+test('a lesson that another tab has deleted is stored again by the next key', async () => {
+  const newTab = browser();
+  const editor = await editorOf(newTab(), FAILOVER);
+  await newTab().ask({ type: 'deleteLesson', id: editor.id });
+  await editor.type(`${FAILOVER}\nMore.`);
+  expect((await newTab().ask({ type: 'loadLesson', id: editor.id })).text).toContain('More.');
+});
+
+test.each(
+  [...sampled(scenarios, 6).map(writeLesson), plantedDocument()].map((text, at) => ({ at, text })),
+)(
+  'stored lesson $at opens whole, and is the same once it is stored as a document',
+  async ({ text }) => {
+    const tab = browser()();
+    const { id } = await tab.ask({ type: 'addLesson', text, name: null, keep: true });
+    const exported = async () => readAs('lesson', await tab.ask({ type: 'exportLesson', id }));
+    const before = await exported();
+    const loaded = await tab.ask({ type: 'loadLesson', id });
+    const saved = await tab.ask({ ...loaded, type: 'saveLesson' });
+    expect(saved.places).not.toBeNull();
+    expect(await exported()).toEqual(before);
+  },
+);
+
+test('a heading shows the end of its step, and a command its own end', async () => {
+  const tab = browser()();
+  const editor = await editorOf(tab, FAILOVER);
+  const { run } = await tab.ask({ type: 'openScenario', scenarioId: editor.id, at: 0 });
+  const at = (part: string) => editor.frameAt(editor.lineOf(part));
+  const [, written, elected] = run.steps.map(({ frame }) => frame);
+  expect(['Three', '## A write', 'Saved', '## The leader'].map(at)).toEqual([
+    0,
+    written,
+    written,
+    elected,
+  ]);
+  expect(at('crash 1')).toBeGreaterThan(defined(written));
+  expect(at('crash 1')).toBeLessThan(defined(elected));
+});
+
+test('actions on the stage are written with a wait for what follows', async () => {
+  const editor = await editorOf(browser()());
+  const act = async (command: Command) => (await editor.act(Infinity, command)).trim().split('\n');
+  expect(await act({ type: 'produce', values: ['a'], acks: 'all' })).toEqual([
+    '```run',
+    'produce a',
+    'wait until acknowledgement',
+    '```',
+  ]);
+  expect(await act({ type: 'crash', node: 1 })).toEqual([
+    'crash 1',
+    'wait until election',
+    'wait 100ms',
+  ]);
+  expect(await act({ type: 'start', node: 1 })).toContain('wait until isrExpand');
+  expect(await act({ type: 'crash', node: 3 })).toContain('wait until isrShrink');
+  expect(await act({ type: 'disconnect', node: 3, peer: 1 })).toContain('wait 1s');
+  expect(editor.saved.mistakes).toEqual([]);
+  expect(lessonStepsOf(await editor.lesson())).toHaveLength(2);
+});
+
+test.each(['question', 'replay', 'tryIt', 'challenge'] as const)(
+  'every offer of a %s can be added without a mistake',
+  async (kind) => {
+    const editor = await editorOf(browser()(), FAILOVER);
+    const line = editor.lineOf('wait until election');
+    const { offers } = await editor.offers(kind, line);
+    expect(offers.length).toBeGreaterThan(0);
+    const before = await editor.lesson();
+    for (const offer of offers) {
+      await editor.type(FAILOVER);
+      await editor.add(line, offer);
+      expect(editor.saved.mistakes, offer.name).toEqual([]);
+      expect(await editor.lesson()).not.toEqual(before);
+    }
+  },
+);
+
+test('the first question on offer is one whose answer the step changes', async () => {
+  const editor = await editorOf(browser()(), FAILOVER);
+  const first = async (part: string) =>
+    (await editor.offers('question', editor.lineOf(part))).offers[0]?.name;
+  expect([await first('Saved'), await first('crash 1')]).toEqual([
+    'The high watermark',
+    'The leader',
+  ]);
+  expect((await editor.offers('question', 1)).reason).toContain('a step that has commands');
+});
+
+test.each(['example', 'talk', 'github', 'marp', 'slidev'])(
+  'wherever the cursor is in %s.md, an addition keeps the other steps as they are',
+  async (name) => {
+    const editor = await editorOf(browser()(), sample(name));
+    const original = editor.text;
+    const stepsOf = async () =>
+      lessonStepsOf(await editor.lesson()).map(({ step }) => [step.name, step.text, step.blocks]);
+    const before = await stepsOf();
+    const additions: readonly Added[] = [
+      { into: 'next', text: '## New {.slide}\n\n- A point' },
+      { into: 'step', text: '<!-- A note -->' },
+      { command: { type: 'advanceClock', ms: 7 }, at: 0 },
+    ];
+    const anyLine = fc.integer({ min: 1, max: original.split('\n').length });
+    await fc.assert(
+      fc.asyncProperty(anyLine, fc.constantFrom(...additions), async (line, added) => {
+        await editor.type(original);
+        await editor.add(line, added);
+        expect(editor.saved.mistakes.filter(({ isError }) => isError)).toEqual([]);
+        const after = await stepsOf();
+        expect(after.filter(([own]) => !/^(New|Advance|Wait)/.test(String(own)))).toEqual(before);
+        expect(JSON.stringify(await editor.lesson())).toMatch(/A point|A note|"ms":7\b/);
+      }),
+      { numRuns: 40, seed: 1 },
+    );
+  },
+);

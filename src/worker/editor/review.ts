@@ -1,0 +1,86 @@
+/** Reads and replays the text in the editor, and says what each line shows and what is wrong with it. */
+import { sortBy } from 'es-toolkit';
+import { InputError } from '#core/model';
+import type { TrackHandle } from '#engine/track-handle';
+import { FileError } from '#files/file-error';
+import { markdownFile, type LessonFile } from '#files/lesson-file';
+import { readMarkdown, type Document } from '#files/markdown/read';
+import { capitalized, ended } from '#i18n/words';
+import { lessonStepsOf } from '#lessons/check';
+import type { Scenario } from '#lessons/scenario';
+import { asUserLesson } from '#lessons/user-lesson';
+import { lessonIn, placedProblems } from '../lessons/file-problems';
+import type { ScenarioFinder } from '../lessons/part-problems';
+import type { Mistake, Place } from '../protocol/lessons';
+import { checkVariations } from '../try-it/requests';
+
+export interface Playable {
+  readonly lesson: Scenario;
+  readonly track: TrackHandle;
+  readonly places: readonly Place[];
+}
+
+export type Review = { readonly mistakes: readonly Mistake[] } & (
+  | Playable
+  | { readonly lesson: null; readonly places: null }
+);
+
+interface Surroundings {
+  readonly id: string;
+  readonly scenarios: ScenarioFinder;
+  /** Rejects with InputError. */
+  readonly play: (lesson: Scenario) => Promise<TrackHandle>;
+}
+
+export async function reviewOf(
+  text: string,
+  { id, scenarios, play }: Surroundings,
+): Promise<Review> {
+  let file: LessonFile | undefined;
+  try {
+    const document = readMarkdown({ text, name: null });
+    file = markdownFile(document);
+    const track = await play(asUserLesson(file.lesson, id));
+    const lesson = asUserLesson(lessonIn(file, track), id);
+    await checkVariations(lesson);
+    const problems = await placedProblems(file, track, scenarios);
+    const mistakes = [
+      ...problems,
+      ...(file.notice ? [{ line: 1, sentence: file.notice }] : []),
+    ].map(({ line, sentence }) => ({ line: line ?? 1, sentence, isError: false }));
+    return { lesson, track, places: placesOf(document, track), mistakes };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const first =
+      file?.locate(error) ??
+      (error instanceof FileError ? error : new FileError(error.field, error.reason));
+    const mistakes = [first, ...first.others].map((each) => ({
+      line: each.position?.line ?? 1,
+      sentence: ended(capitalized(each.describeCause())),
+      isError: true,
+    }));
+    return { lesson: null, places: null, mistakes };
+  }
+}
+
+/** A heading shows the end of its step, and a command its own end. */
+function placesOf({ lesson, lines, outline }: Document, track: TrackHandle): readonly Place[] {
+  const headings = lessonStepsOf(lesson).map(({ commandNumber: number }) => ({
+    line: number === 0 ? 1 : lines.lineOf(`steps[${number - 1}].beat`),
+    at: track.lastFrameOf(number),
+  }));
+  const commands = lesson.steps.map((_, index) => ({
+    line: lines.lineOf(`steps[${index}]`),
+    at: track.lastFrameOf(index + 1),
+    isCommand: true as const,
+  }));
+  const tryIt = outline.fences.get('try');
+  const ofTryIt: readonly Place[] =
+    tryIt === undefined
+      ? []
+      : [
+          { line: tryIt.line, at: 'try' },
+          { line: tryIt.line + tryIt.lines.length + 2, at: track.frameCount - 1 },
+        ];
+  return sortBy<Place>([...ofTryIt, ...headings, ...commands], ['line']);
+}
