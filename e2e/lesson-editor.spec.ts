@@ -1,85 +1,139 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { violationsInBothThemes } from './axe';
+import { editorOf } from './editor';
 import { audienceCaption } from './presentation';
 import { expectSuccess, record } from './recorder';
-import { savedFile } from './saved-file';
 import { sharedLink } from './shared-link';
 import { expect, SimulatorPage, test } from './simulator-page';
 
 const CAPTION = 'The <b>leader</b> is gone & nobody knows yet.';
 
-test('a lesson is written, reloaded, shared, presented and carried by a playlist link', async ({
+async function newLesson(simulator: SimulatorPage) {
+  const editor = editorOf(simulator);
+  await simulator.open('#/teach');
+  await simulator.page.getByRole('button', { name: 'New lesson' }).click();
+  await expect(editor.text).toBeFocused();
+  await editor.saved();
+  return editor;
+}
+
+test('the stage and the buttons write a lesson, which a student plays @rest', async ({
   simulator,
+  page,
   browser,
 }) => {
-  const { page } = simulator;
-  const editor = page.getByTestId('editor');
-  const button = (name: string) => editor.getByRole('button', { name, exact: true });
-  await simulator.open('#/kafka/leader-failover/0');
-  await simulator.more('Edit a copy');
-  const steps = editor.getByTestId('editor-steps').locator('> li');
-  await expect(editor.getByLabel('Caption')).toBeVisible();
-  const count = await steps.count();
-  for (let event = 0; event < 3; event += 1) {
-    await button('Next event').click();
-    await simulator.idle();
-  }
-  await button('Mark a step here').click();
-  await expect(steps).toHaveCount(count + 1);
-  await expect(editor.getByLabel('Caption')).toBeFocused();
-  await page.keyboard.type(CAPTION);
-  await expect(simulator.captionText).toContainText(CAPTION);
-  await button('Add a prediction').click();
-  await editor.getByLabel('Ask about').selectOption('The high watermark');
-  await button('Add').click();
-  const question = editor.getByTestId('editor-question');
-  await expect(question).toContainText('Right, according to the model');
-  await button('Undo').click();
-  await expect(question).toBeHidden();
-  await button('Redo').click();
-  await expect(question).toBeVisible();
-  await simulator.idle();
+  const editor = await newLesson(simulator);
+  const onStage = async (name: string, written: string) => {
+    await simulator.stage.getByRole('button', { name }).first().click();
+    await expect(editor.line(written)).toBeVisible();
+    await editor.saved();
+  };
+  await onStage('Send', 'wait until acknowledgement');
+  await editor.add('Add: Step');
+  await editor.type('The leader crashes');
+  await onStage('Crash broker 1', 'wait until election');
+  await expect(simulator.drawn('head 2')).toContainText('Leader');
 
+  await test.step('Undo covers the stage, also while the focus is there', async () => {
+    await page.keyboard.press('ControlOrMeta+z');
+    await expect(editor.line('crash 1')).toBeHidden();
+    await expect(simulator.drawn('head 1')).toContainText('Leader');
+    await editor.add('Redo');
+    await expect(simulator.drawn('head 1')).toContainText('Crashed');
+  });
+
+  await editor.add('Add: Question', 'The leader');
+  await editor.type('Who takes over?');
+  await page.keyboard.press('ControlOrMeta+End');
+  await editor.type(`\n${CAPTION}`);
+  await expect(simulator.captionText).toContainText(CAPTION);
+  await editor.add('More', /replay/, 'min.insync.replicas=3');
+  await expect(page.getByTestId('compared')).toHaveCount(2);
+  await editor.add('More', /another lesson/);
+  await page.getByRole('dialog').getByRole('button', { name: 'Log truncation' }).click();
+  await page.getByRole('button', { name: 'Add these steps' }).click();
+  await expect(editor.line('log-truncation')).toBeVisible();
+  await editor.saved();
+  await expect(editor.message).toHaveText('What you do on the stage is written at the cursor.');
+  expect(await violationsInBothThemes(page)).toEqual([]);
+
+  const source = await editor.source();
   await page.reload();
-  await expect(editor.getByLabel('Caption')).toHaveValue(CAPTION);
-  await button('Details').click();
-  await editor.getByLabel('Title').fill('My failover');
-  const file = await savedFile(page, () => button('Download as JSON').click());
-  expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/6', title: 'My failover' });
-  await button('Done').click();
+  await editor.saved();
+  expect(await editor.source()).toBe(source);
 
   const student = new SimulatorPage(await browser.newPage());
-  const lessonLink = await sharedLink(page);
-  await student.page.goto(lessonLink);
-  await expect(student.title).toHaveText('My failover');
-  // The author's playhead is past the prediction, which the student must still be asked.
+  await student.page.goto(await sharedLink(page));
   await student.idle();
-  expect(await student.frame()).toBe(0);
-  await student.page.goto(`${lessonLink}/${await simulator.frame()}`);
-  await expect(student.captionText).toContainText(CAPTION);
-  expect(await student.frame()).toBe(await simulator.frame());
-  await student.page.keyboard.press('p');
-  await expect(audienceCaption(student.page)).toContainText('<b>leader</b>');
+  await student.press('PageDown', 2);
+  await expect(student.caption).toContainText('Who takes over?');
   await student.page.close();
+});
 
-  await simulator.open('#/teach');
-  const own = page.getByTestId('my-lessons');
-  await expect(own).toContainText('My failover');
-  await simulator.open('#/playlists');
-  await page.getByRole('button', { name: 'New talk' }).click();
-  await page.getByRole('checkbox').first().check();
-  await page.getByRole('button', { name: 'Add selected steps' }).click();
-  await page.evaluate(() => {
-    navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
+test('the cursor and the playhead follow each other, and a mistake keeps the run @rest', async ({
+  simulator,
+  page,
+}) => {
+  const editor = editorOf(simulator);
+  await simulator.open('#/kafka/leader-failover/0');
+  await simulator.more('Edit a copy');
+  await editor.saved();
+  await page.keyboard.press('ControlOrMeta+a');
+  await editor.type('## Write\n```run\nproduce a\nwait 1s\n```\n## Crash\n```run\ncrash 1\n```\n');
+  await expect(simulator.drawn('head 1')).toContainText('Crashed');
+  await editor.line('wait 1s').click();
+  await expect(simulator.drawn('head 1')).toContainText('Leader');
+  await simulator.timeline.press('End');
+  await editor.text.focus();
+  await page.keyboard.type('\nwait until elec');
+  await expect(editor.message).toContainText('Line 9:');
+  await expect(editor.line('wait until elec')).toHaveClass(/mistake/);
+  await expect(simulator.drawn('head 1')).toContainText('Crashed');
+  await editor.panel.getByRole('option', { name: 'election' }).click();
+  await editor.saved();
+  await expect(editor.message).not.toContainText('Line');
+  await expect(simulator.stage).toContainText('Elect broker 2');
+
+  await test.step('a text with a mistake survives a reload', async () => {
+    await editor.type('\n崩溃 2');
+    await page.reload();
+    await expect(editor.panel.locator('.reason')).toContainText('“崩溃” is not a command');
   });
-  await page.getByRole('button', { name: /^Copy (the )?link/ }).click();
-  const link = await page.getByLabel(/^Link (of|to) this talk/).inputValue();
+});
 
-  const recipient = new SimulatorPage(await browser.newPage());
-  await recipient.page.goto(link);
-  await expect(recipient.page.getByTestId('playlist-items')).toContainText('My failover');
-  await recipient.page.close();
+test('a pasted picture gets a short name, and a second tab edits a copy', async ({
+  simulator,
+  page,
+}) => {
+  const editor = await newLesson(simulator);
+  const other = new SimulatorPage(await page.context().newPage());
+  await other.page.goto(page.url());
+  await editorOf(other).saved();
+  await editor.text.evaluate(async (text) => {
+    const canvas = new OffscreenCanvas(3_000, 2_000);
+    canvas.getContext('2d')?.fillRect(0, 0, 900, 900);
+    const clipboardData = new DataTransfer();
+    clipboardData.items.add(
+      new File([await canvas.convertToBlob()], 'a.png', { type: 'image/png' }),
+    );
+    text.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true, composed: true }),
+    );
+  });
+  await expect(editor.line(/^\[picture-1\]: picture, \d+ kB$/)).toBeVisible();
+  await editor.type('A black square');
+  await expect(
+    page.getByTestId('slide').getByRole('img', { name: 'A black square' }),
+  ).toBeVisible();
+
+  await other.page.keyboard.insertText('From the other tab.');
+  await expect(other.page.getByTestId('message')).toContainText('continue in a copy');
+  expect(await editorOf(other).source()).toContain('From the other tab.');
+  await page.reload();
+  await simulator.more('Edit lesson');
+  expect(await editor.source()).toContain('A black square');
+  await other.page.close();
 });
 
 test('the text of a lesson file stays text in the page, the captions and the gallery', async ({
@@ -125,22 +179,21 @@ test('a sandbox run becomes a lesson that is shared, presented, embedded and rec
 }, testInfo) => {
   test.skip(browserName !== 'chromium', 'the recorder brings its own Chromium');
   const { page } = simulator;
-  const editor = page.getByTestId('editor');
+  const editor = editorOf(simulator);
   await simulator.open('#/sandbox');
   await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
   await simulator.more('Turn into a lesson');
-  await expect(editor).toBeVisible();
-  await simulator.press('End');
+  await editor.saved();
+  await page.keyboard.press('ControlOrMeta+End');
+  await editor.add('Add: Step');
   await simulator.stage.getByRole('button', { name: /^Broker 2/ }).press('Enter');
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
-  await expect(page.locator('[role="status"][data-testid="message"]')).toContainText(
-    'added to the lesson',
-  );
-  await editor.getByRole('button', { name: 'Mark a step here' }).click();
-  await editor.getByLabel('Caption').fill('Broker 2 is gone.');
+  await expect(editor.line('wait until isrShrink')).toBeVisible();
+  await editor.text.press('ControlOrMeta+End');
+  await editor.type('\nBroker 2 is gone.');
   await expect(simulator.captionText).toContainText('Broker 2 is gone.');
   const linkFromEditor = await sharedLink(page);
-  await editor.getByRole('button', { name: 'Done', exact: true }).click();
+  await editor.button('Done').click();
   const link = await sharedLink(page);
 
   const student = new SimulatorPage(await browser.newPage());
@@ -161,50 +214,4 @@ test('a sandbox run becomes a lesson that is shared, presented, embedded and rec
   expect(readFileSync(join(folder, 'sandbox-apache-kafka.lesson.vtt'), 'utf8')).toContain(
     'Broker 2 is gone.',
   );
-});
-
-test('the editor is accessible, and stays open over a reload @rest', async ({
-  simulator,
-  page,
-}) => {
-  const editor = page.getByTestId('editor');
-  const button = (name: string) => editor.getByRole('button', { name, exact: true });
-  await simulator.open('#/kafka/leader-failover/3');
-  await simulator.more('Edit a copy');
-  await button('Mark a step here').click();
-  await expect(editor.getByLabel('Caption')).toBeFocused();
-  await page.keyboard.type('Mine.');
-  await expect(simulator.captionText).toContainText('Mine.');
-  const subject = editor.getByTestId('editor-subject');
-  await subject.locator('summary').press('Enter');
-  await subject.getByLabel('Heartbeats').press('Space');
-  await expect(subject.locator('summary')).toHaveText('Subject of the picture: Heartbeats');
-  await button('Add a prediction').click();
-  await editor.getByLabel('Ask about').selectOption('The high watermark');
-  await button('Add').click();
-  await expect(editor.getByTestId('editor-question')).toBeVisible();
-  await simulator.idle();
-  // A step that is half under the sticky footer would count as a target that is too small.
-  await editor
-    .getByTestId('editor-steps')
-    .locator('> li')
-    .last()
-    .evaluate((step) => {
-      step.scrollIntoView({ block: 'start' });
-    });
-  expect(await violationsInBothThemes(page)).toEqual([]);
-  await page.reload();
-  await expect(editor.getByLabel('Caption')).toHaveValue('Mine.');
-});
-
-test('a tab of the editor opens at its top', async ({ simulator, page }) => {
-  await page.setViewportSize({ width: 1280, height: 560 });
-  await simulator.open('#/kafka/leader-failover/0');
-  await simulator.more('Edit a copy');
-  const editor = page.getByTestId('editor');
-  const scrolled = () => editor.locator('.content').evaluate(({ scrollTop }) => scrollTop);
-  await editor.getByTestId('editor-steps').locator('> li').last().scrollIntoViewIfNeeded();
-  expect(await scrolled()).toBeGreaterThan(0);
-  await editor.getByRole('button', { name: 'Ending', exact: true }).click();
-  await expect.poll(scrolled).toBe(0);
 });

@@ -1,6 +1,6 @@
 import { boxOf } from './box-of';
 import { violationsInBothThemes } from './axe';
-import { savedFile } from './saved-file';
+import { editorOf } from './editor';
 import { sharedLink } from './shared-link';
 import { expect, SimulatorPage, test } from './simulator-page';
 
@@ -17,8 +17,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   page,
   browser,
 }) => {
-  const editor = page.getByTestId('editor');
-  const button = (name: string) => editor.getByRole('button', { name, exact: true });
+  const editor = editorOf(simulator);
 
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox/cluster');
@@ -28,29 +27,15 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await simulator.stepButton('Continue').click();
   await expect(simulator.caption).toContainText('is elected leader');
   await simulator.more('Turn into a lesson');
-  await expect(editor.getByRole('button', { name: /crashes/ })).toBeVisible();
-  await editor.getByRole('button', { name: /Election/ }).click();
-  await expect(editor.getByLabel('Caption')).toHaveValue(/is elected leader in epoch 1/);
-
-  await button('Add a prediction').click();
-  await button('Add').click();
-  await button('Add a choice').click();
-  await expect(editor.getByLabel('New choice')).toBeFocused();
-  await button('Add').click();
-  await expect(editor.getByTestId('editor-question').getByRole('listitem')).toHaveCount(4);
-
-  await button('Ending').click();
-  await editor.getByLabel('Takeaway').fill('Leadership moves once the broker is fenced.');
-  await button('Make this state the goal').click();
-  await expect(editor.getByTestId('editor-goal')).toContainText('is the leader');
-  await expect(editor.getByLabel('Solution')).toHaveValue('Crash broker 1.');
-  // A button that is half under the sticky footer would count as a target that is too small.
-  await editor.locator('.content').evaluate((node) => (node.scrollTop = node.scrollHeight));
+  await editor.saved();
+  await page.keyboard.press('ControlOrMeta+End');
+  await expect(editor.line(/is elected leader in epoch 1/)).toBeVisible();
+  await editor.add('More', 'The takeaway');
+  await editor.type('Leadership moves once the broker is fenced.');
+  await editor.add('More', /challenge/);
   expect(await violationsInBothThemes(page)).toEqual([]);
-  await button('Details').click();
-  const file = await savedFile(page, () => button('Download as JSON').click());
   // The challenge starts at the last step before the crash, which is the first commit.
-  expect(JSON.parse(file)).toMatchObject({ conclusion: { challenge: { from: 'step-1' } } });
+  expect(await editor.source()).toMatch(/^from: first-commit$[^]*^solution:\s+(- )?crash 1$/m);
   const link = await sharedLink(page);
 
   const learner = new SimulatorPage(await browser.newPage());
@@ -87,8 +72,7 @@ test('a MiniKafka lesson ends on its takeaway, and then gets a challenge', async
   simulator,
   page,
 }) => {
-  const editor = page.getByTestId('editor');
-  const button = (name: string) => editor.getByRole('button', { name, exact: true });
+  const editor = editorOf(simulator);
   const choice = (name: string) => simulator.stepButton(name);
   await simulator.open('#/library');
   const lesson = {
@@ -109,16 +93,17 @@ test('a MiniKafka lesson ends on its takeaway, and then gets a challenge', async
     .setInputFiles({ name: 'pull.lesson.json', mimeType: 'application/json', buffer });
   await expect(simulator.captionText).toContainText('The logs are empty.');
   await simulator.more('Edit lesson');
-  await button('Ending').click();
-  await editor.getByLabel('Takeaway').fill('Followers pull.');
-  await button('Make this state the goal').click();
-  await expect(editor.getByRole('alert')).toContainText('Move the playhead');
-  await editor.getByLabel('State to reach').selectOption({ index: 3 });
+  await editor.saved();
+  await editor.add('More', /challenge/);
+  await expect(page.getByTestId('message')).toContainText('Move the cursor');
+  await editor.add('More', 'The takeaway');
+  await editor.type('Followers pull.');
   await expect(simulator.captionText).toContainText('A fetch.');
   await choice('Next').click();
   await expect(page.getByTestId('conclusion')).toContainText('Followers pull.');
   await expect(choice('Finish')).toBeVisible();
-  await button('Make this state the goal').click();
+  await editor.add('More', /challenge/);
+  await editor.button('Done').click();
   await choice('Try the challenge').click();
   await expect(page.getByTestId('checklist')).toContainText('The high watermark is 1');
   await page.getByRole('button', { name: 'fetch_followers_once()' }).click();

@@ -1,5 +1,6 @@
 import { COURSE } from '#content/course/order';
 import { violationsInBothThemes } from './axe';
+import { editorOf } from './editor';
 import { expect, test } from './simulator-page';
 
 const TRY_IT = '#/kafka/follower-leaves-the-isr/try';
@@ -67,28 +68,21 @@ test('a phone on its side shows the outcome under the slider', async ({ simulato
   });
 });
 
-test('the editor saves a Try it as it is typed, and keeps the focus', async ({
+test('the editor adds a Try it, shows it as it is typed, and keeps the focus', async ({
   simulator,
   page,
 }) => {
-  await simulator.open(TRY_IT);
-  await simulator.more('Edit a copy');
-  await page.getByTestId('editor').getByRole('button', { name: 'Try it', exact: true }).click();
+  const editor = editorOf(simulator);
   const panel = page.getByTestId('try-it');
-  for (const label of ['broker.session.timeout.ms', 'min.insync.replicas']) {
-    await page.getByLabel('The slider changes').selectOption({ label });
-    await expect(panel.getByRole('slider')).toHaveAccessibleName(label);
-  }
-  for (const [label, text] of Object.entries({ To: '2500', Question: 'What now?' })) {
-    await page.getByLabel(label, { exact: true }).selectText();
-    await page.keyboard.type(text, { delay: 30 });
-    await expect(page.getByLabel(label, { exact: true })).toHaveValue(text);
-  }
-  await page.getByRole('button', { name: 'Done' }).click();
+  await simulator.open('#/kafka/dead-follower/0');
+  await simulator.more('Edit a copy');
+  await editor.add('More', /Try it/, 'broker.session.timeout.ms');
+  await expect(panel.getByRole('slider')).toHaveAccessibleName('broker.session.timeout.ms');
+  await page.keyboard.type('What now?', { delay: 100 });
   await expect(panel).toContainText('What now?');
+  await expect(editor.text).toBeFocused();
+  await editor.button('Done').click();
   await simulator.idle();
   await page.reload();
   await expect(panel).toContainText('What now?');
-  await panel.getByRole('button', { name: 'Show all' }).click();
-  await expect(simulator.caption).toContainText('The leader checks only now and then');
 });

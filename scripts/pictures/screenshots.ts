@@ -72,7 +72,7 @@ const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Pre
     async (page) => {
       await page.getByTestId('more').click();
       await page.getByRole('button', { name: 'Edit a copy' }).click();
-      await page.getByTestId('editor').getByLabel('Caption').waitFor();
+      await page.getByTestId('editor').getByRole('textbox').waitFor();
     },
   ],
   presenting: [

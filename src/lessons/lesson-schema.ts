@@ -103,9 +103,9 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     start: step,
     /** The commands, each with its caption and its question. */
     steps: list(lessonCommand, LESSON_COMMANDS_MAX),
-    /** Captions and questions whose command was removed in the editor. They are kept, but not played. */
+    /** Captions and questions whose command was removed. They are kept, but not played. */
     unplaced: optional(many(narration)),
-    /** The commands of the author's run that followed the last step. They are kept for the editor, but not played. */
+    /** The commands of the author's run that followed the last step. They are kept, but not played. */
     afterEnd: optional(list(anyCommand, LESSON_COMMANDS_MAX)),
     /** A slider that follows the last step. */
     tryIt: optional(tryIt(config)),

@@ -193,6 +193,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   removeServedLessons: lazy(async () => (await lessons()).removeServedLessons),
   lessonFromOpenRun: lazy(async () => (await lessons()).lessonFromOpenRun),
   copyLesson: lazy(async () => (await lessons()).copyLesson),
+  lessonFromComparison: lazy(async () => (await lessons()).lessonFromComparison),
   newLesson: lazy(async () => (await lessons()).newLesson),
   renameLesson: lazy(async () => (await lessons()).renameLesson),
   exportMarkdown: lazy(async () => (await lessons()).exportMarkdown),

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import {
   button,
+  byRole,
   click,
   expectText,
   field,
@@ -19,7 +20,7 @@ async function openFile(text: string): Promise<void> {
   await upload(field('Open a file'), 'incident.md', text);
 }
 
-test('a document opens, a step without text gets a caption, and the editor saves it as it opens again', async () => {
+test('a document opens, a step without text gets a caption, and the editor keeps it as it was typed', async () => {
   await openFile(EXAMPLE);
   await expectText('title', 'The leader crashes');
   await expect.poll(() => location.hash).toContain('/my-');
@@ -27,11 +28,9 @@ test('a document opens, a step without text gets a caption, and the editor saves
   await open(`${address}/broker-1-returns`);
   await expectText('caption-text', 'Broker 1 joins the ISR');
   await more('Edit lesson');
-  await click(button('Details', 'editor'));
-  const saved = await savedFile(button('Download as Markdown', 'editor'));
-  expect(saved).toContain(
-    '## A new leader {#elected}\n\n```run\ncrash 1\nwait until leaderChange\n',
-  );
+  await click(button('More', 'editor'));
+  const saved = await savedFile(byRole('menuitem', 'Download as Markdown'));
+  expect(saved).toBe(EXAMPLE);
   await openFile(saved);
   // Learn has that very lesson already.
   await expect.poll(() => location.hash).toContain(address);

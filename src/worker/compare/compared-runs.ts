@@ -191,7 +191,7 @@ function messagesHit(track: TrackHandle): string {
 }
 
 /** One side of a comparison: a scenario, a stored run, or what a share code carries. */
-async function comparedRun(context: Context, id: string) {
+export async function comparedRun(context: Context, id: string) {
   if (isShareCode(id)) {
     const { run, track, isDifferent } = await replayLink(id);
     return {

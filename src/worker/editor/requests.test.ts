@@ -252,3 +252,19 @@ test.each(['example', 'talk', 'github', 'marp', 'slidev'])(
     );
   },
 );
+
+test.each([{ acks: 'all' }, { minInsyncReplicas: '3' }, { generation: '3.9' }])(
+  'a comparison with %j becomes a replay with the same verdict',
+  async (changes) => {
+    const tab = browser()();
+    const source = { kind: 'changes', run: 'acks-0', changes } as const;
+    const { id } = await tab.ask({ type: 'lessonFromComparison', ...source });
+    const { text, mistakes } = await tab.ask({ type: 'loadLesson', id });
+    expect([text.includes('```replay'), mistakes]).toEqual([true, []]);
+    const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
+    const replay = { kind: 'replay', run: id, step: defined(run.steps.at(-1)).label } as const;
+    const verdictOf = async (of: typeof source | typeof replay) =>
+      (await tab.ask({ type: 'openComparison', source: of })).comparison.verdict;
+    expect(await verdictOf(replay)).toEqual(await verdictOf(source));
+  },
+);

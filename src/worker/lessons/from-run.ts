@@ -45,7 +45,7 @@ export function lessonFromRun(
     title,
     summary: '',
     modelId: track.modelId,
-    internals: origin?.internals ?? [],
+    ...(origin?.internals && { internals: origin.internals }),
     config: track.config,
     opensAt: start.label,
     start,
@@ -68,7 +68,7 @@ export function lessonFromRun(
   };
 }
 
-/** A lesson with only what the editor can keep: the captions of the steps on its own stage. */
+/** A lesson with only the captions of the steps on its own stage. */
 function captionsOf(lesson: Scenario): Scenario {
   const caption = ({ label, name, text, subject }: LessonStep): LessonStep => ({
     label,

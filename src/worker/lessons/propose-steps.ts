@@ -4,6 +4,7 @@ import type { FrameIndex, CommandNumber } from '#core/ids';
 import { forkAt } from '#engine/fork';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
+import { slugOf } from '#files/markdown/heading';
 import { lessonStepsOf } from '#lessons/check';
 import { freeLabel, splitAt, withStep } from '#lessons/edit';
 import { endAtLastStep } from '#lessons/ending';
@@ -35,7 +36,11 @@ export async function withProposedSteps(plain: Scenario, track: TrackHandle): Pr
   let { lesson } = split;
   for (const { commandNumber, from } of split.steps) {
     const words = wordsFor(played, { from, to: played.lastFrameOf(commandNumber) + 1 });
-    lesson = withStep(lesson, commandNumber, { label: freeLabel(lesson), ...words });
+    // A heading needs no label of its own if its words give one.
+    const slug = slugOf(words.name);
+    const isTaken = lessonStepsOf(lesson).some(({ step }) => step.label === slug);
+    const label = isTaken ? freeLabel(lesson) : slug;
+    lesson = withStep(lesson, commandNumber, { label, ...words });
   }
   lesson = endAtLastStep(lesson);
   return { ...lesson, breaks: breaksOf(lesson, replayOf(played.upTo(lesson.steps.length))) };

@@ -49,7 +49,7 @@ test('a branch becomes a lesson that keeps the captions of the shared steps', as
   const lesson = readAs('lesson', await tab.ask({ type: 'exportLesson', id }));
   expect(lesson.steps[0]).toEqual(template.steps[0]);
   expect(lesson.steps.slice(1)).toMatchObject([
-    { command: TWO_RECORDS, beat: { label: 'step-1' } },
+    { command: TWO_RECORDS, beat: { name: expect.any(String) } },
   ]);
   expect((await tab.ask({ type: 'loadLesson', id })).mistakes).toEqual([]);
 });

@@ -1,6 +1,8 @@
+import { mapKeys } from 'es-toolkit';
 import { TITLE_LENGTH_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { shortHash } from '#core/short-hash';
+import type { TrackHandle } from '#engine/track-handle';
 import { readLessonFile, type LessonFile } from '#files/lesson-file';
 import { writeLesson } from '#files/lesson-format';
 import files from '#texts/files';
@@ -9,7 +11,9 @@ import { LINE_BREAK } from '#files/markdown/is-markdown';
 import { storedText, withTitle } from '#files/stored-lesson';
 import { fileNameOf } from '#i18n/file-name';
 import { number } from '#i18n/format';
+import { series } from '#i18n/words';
 import { isServedLessonId, SERVED_PREFIX } from '#input/served-lesson';
+import { freeLabel } from '#lessons/edit';
 import { LESSON_COMMANDS_MAX } from '#lessons/lesson-limits';
 import type { Scenario } from '#lessons/scenario';
 import {
@@ -19,13 +23,16 @@ import {
   OWN_PREFIX,
   TALK_PREFIX,
 } from '#lessons/user-lesson';
+import { configFormOf } from '#models/config-forms';
+import offers from '#texts/offers';
+import { comparedRun } from '../compare/compared-runs';
 import { checkTitle } from '../validation/check-input';
 import { learnEntryOf } from '../learn/entries';
 import t from '#texts/own-lessons';
-import type { TextFile } from '../protocol';
+import type { SettingChanges, TextFile } from '../protocol';
 import type { LessonId, OfLesson, OwnLessons } from '../protocol/lessons';
 import { loaded, notFound, Rejection, storageFailed } from '../validation/rejection';
-import { scenarioRunId } from '../storage/run';
+import { scenarioRunId, type Run } from '../storage/run';
 import type { RunContext } from '../runs/run-context';
 import { fileProblems, lessonIn } from './file-problems';
 import { lessonFromRun, localizedCopy } from './from-run';
@@ -52,7 +59,33 @@ export async function lessonFromOpenRun(
   context: RunContext,
   { runId }: { runId: string },
 ): Promise<LessonId> {
-  const { run, track } = context.runs.get(runId).open;
+  return await addToMyLessons(context, await lessonOfRun(context, context.runs.get(runId).open));
+}
+
+/** The same for the first run of a comparison, which ends with a replay under the other run's settings. */
+export async function lessonFromComparison(
+  context: RunContext,
+  { run, changes }: { run: string; changes: SettingChanges },
+): Promise<LessonId> {
+  const compared = await comparedRun(context, run);
+  const lesson = await lessonOfRun(context, compared, { playsToEnd: true });
+  const fields = configFormOf(lesson.modelId).fields(lesson.config);
+  const replay = mapKeys(changes, (_, name) => {
+    const label = fields.find((field) => field.name === name)?.label ?? '';
+    return /^\w+(\.\w+)+$/.test(label) ? label : name;
+  });
+  const name = offers().replayName(series(Object.entries(replay).map((pair) => pair.join('='))));
+  const beat = { label: freeLabel(lesson), name, text: '', replay };
+  const steps = [...lesson.steps, { command: { type: 'advanceClock', ms: 0 } as const, beat }];
+  return await addToMyLessons(context, { ...lesson, steps });
+}
+
+/** The lesson ends with its last step, unless it `playsToEnd`. */
+async function lessonOfRun(
+  context: RunContext,
+  { run, track }: { run: Pick<Run, 'title' | 'scenarioId'>; track: TrackHandle },
+  { playsToEnd = false } = {},
+): Promise<Scenario> {
   if (track.commands.length > LESSON_COMMANDS_MAX) {
     throw new Rejection({ kind: 'input', field: null }, () => ({
       reason: t().tooManyCommands(number(track.commands.length), number(LESSON_COMMANDS_MAX)),
@@ -60,7 +93,9 @@ export async function lessonFromOpenRun(
     }));
   }
   const lesson = lessonFromRun(run.title, track, await context.scenarios.of({ run, track }));
-  return await addToMyLessons(context, await withProposedSteps(lesson, track));
+  const { afterEnd = [], ...proposed } = await withProposedSteps(lesson, track);
+  const rest = playsToEnd ? afterEnd.map((command) => ({ command })) : [];
+  return { ...proposed, steps: [...proposed.steps, ...rest] };
 }
 
 /** Adds a document with a cluster and one step without commands to Learn. */

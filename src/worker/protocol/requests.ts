@@ -274,6 +274,7 @@ export interface SimulatorRequests {
   >;
   removeServedLessons: Call<{ kept: readonly string[] }, Done>;
   lessonFromOpenRun: Call<OfRun, LessonId>;
+  lessonFromComparison: Call<Extract<ComparisonSource, { kind: 'changes' }>, LessonId>;
   newLesson: Call<unknown, LessonId>;
   copyLesson: Call<OfLesson, LessonId>;
   renameLesson: Call<OfLesson & { title: string }, LessonId>;

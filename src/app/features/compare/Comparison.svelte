@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
+  import editorMenu from '#texts/editor-menu';
   import links from '#texts/links';
   import { foreign } from '#i18n/format';
   import type { ComparisonInfo, ComparisonSource } from '#worker/protocol/index';
@@ -10,6 +11,7 @@
   import { actionOf, pressOf } from '../../ui/keys';
   import { pageLanguage } from '../../ui/language.svelte';
   import type { ContentRoute } from '../../ui/routes/content-route';
+  import { startNewLesson } from '../editor/start-editing';
   import Changes from '../reference/Changes.svelte';
   import { shareComparison } from '../share/share';
   import ComparisonNotes from './ComparisonNotes.svelte';
@@ -132,6 +134,14 @@
           {t().presentButton}
         </button>
         <button type="button" onclick={exportVideo}>{t().exportButton}</button>
+        {#if source.kind === 'changes'}
+          <button
+            type="button"
+            onclick={({ detail }) => detail < 2 && startNewLesson(context, source)}
+          >
+            {editorMenu().turnIntoLesson}
+          </button>
+        {/if}
       </div>
       {#if info.verdict !== null}
         <p data-testid="verdict">

@@ -176,7 +176,7 @@
     border-top: 1px solid var(--line);
   }
   .request-box {
-    max-height: 7lh;
+    max-height: calc(4lh + 24px);
     overflow-y: auto;
     background: var(--tone-bg, var(--accent-bg));
     font-size: var(--text-s);

@@ -1,5 +1,5 @@
 import { isOwnLessonId } from '#lessons/user-lesson';
-import type { RunInfo } from '#worker/protocol/index';
+import type { ComparisonSource, RunInfo } from '#worker/protocol/index';
 import { isOwn } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
 import { editing } from './editing.svelte';
@@ -30,10 +30,15 @@ export async function startEditing({ session, player }: RunContext): Promise<voi
   });
 }
 
-/** Opens the editor on a new document. */
-export async function startNewLesson({ session, runs }: RunContext): Promise<void> {
+/** Opens the editor on a new document, which is empty or else plays a comparison. */
+export async function startNewLesson(
+  { session, runs }: RunContext,
+  compared?: Extract<ComparisonSource, { kind: 'changes' }>,
+): Promise<void> {
   await session.attempt(async () => {
-    const { id } = await session.request({ type: 'newLesson' });
+    const { id } = await (compared === undefined
+      ? session.request({ type: 'newLesson' })
+      : session.request({ type: 'lessonFromComparison', ...compared }));
     editing.open(id);
     runs.openScenario(id);
   });

@@ -51,7 +51,7 @@ const theme = EditorView.theme({
   '&': { height: '100%', fontSize: 'var(--text-m)' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--sans)', lineHeight: '1.5' },
-  '.cm-content': { padding: '10px 0 40px', caretColor: 'var(--ink)' },
+  '.cm-content': { padding: '10px 0 100px', caretColor: 'var(--ink)' },
   '.cm-line': { padding: '0 16px 0 8px' },
   '.cm-gutters': {
     border: 'none',

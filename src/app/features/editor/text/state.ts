@@ -20,6 +20,8 @@ export function textState(doc: string, vocabulary: Vocabulary, listeners: Extens
       autocompletion({ override: [completionOf(vocabulary)], icons: false }),
       lineNumbers(),
       EditorView.lineWrapping,
+      // A mistake's message makes the footer higher, which must not hide the cursor.
+      EditorView.scrollMargins.of(() => ({ bottom: 100 })),
       // The worker must count the same lines.
       EditorView.clipboardInputFilter.of((text) => text.replace(LINE_BREAK, '\n')),
       EditorView.contentAttributes.of(() => ({ 'aria-label': t().textLabel, tabindex: '0' })),
