@@ -58,7 +58,10 @@
   $effect(() => (asksQuestions ? context.prompts.showQuestions() : undefined));
 </script>
 
-<main style:--editor-width={editedLesson === null ? undefined : `max(366px, ${editing.width}vw)`}>
+<main
+  class={{ editing: editedLesson !== null }}
+  style:--editor-width={editedLesson === null ? undefined : `max(366px, ${editing.width}vw)`}
+>
   <section class="picture" aria-label={t().stage}>
     {#each pageTools() as { StageNotice }, index (index)}<StageNotice />{/each}
     <RunPicture {ending} {exercise} />
@@ -70,7 +73,7 @@
     class={[
       'side',
       {
-        sheet: inspector.isOpen || editedLesson !== null,
+        sheet: inspector.isOpen,
         judging: isJudging,
         trying: run?.kind === 'tryIt',
       },
@@ -187,6 +190,9 @@
     main:has(:global(.calls)) {
       --entry-height: clamp(240px, 100dvh - 492px, 268px);
     }
+    main.editing {
+      --entry-height: 48dvh;
+    }
     .side {
       border-left: 0;
     }
@@ -209,6 +215,11 @@
     }
   }
   /* The editor needs all of a small column. */
+  @media (height < 700px) {
+    .side:not(.trying) .editor:not([hidden]) ~ :global(.column:not(:has(.calls))) {
+      display: none;
+    }
+  }
   @media (width < 1024px), (height < 560px) {
     .editor:not([hidden]) ~ :global(.column) {
       display: none;

@@ -129,7 +129,7 @@ function writesOf(frame: FrameData): readonly Write[] {
     .map((record): Write => {
       const outcome = recordOutcome(frame, record);
       const formerAcks =
-        outcome.text === t().waitingForIsr && hasLoweredAcks ? t().sentWithAll : undefined;
+        outcome.text === t().waitingForIsr && hasLoweredAcks ? t().sentWith('all') : undefined;
       const place = cluster?.partitions[record.partition]?.name;
       const key = cluster?.keys.find(({ id }) => id === record.id)?.key;
       const route = key === undefined ? place : `${key} → ${place}`;
@@ -148,7 +148,8 @@ function writesOf(frame: FrameData): readonly Write[] {
 }
 
 /** One line counts every lost record. It names them only if they were written one after the other. */
-function lostLines({ lost, produceRequests, view, cluster }: FrameData): readonly CardLine[] {
+function lostLines(frame: FrameData): readonly CardLine[] {
+  const { lost, produceRequests, view, cluster } = frame;
   const { promises, score } = produceRequests;
   const missing = promises.filter(isMissing);
   const values = [...missing.flatMap(storedValuesOf), ...lost.values];
@@ -168,6 +169,8 @@ function lostLines({ lost, produceRequests, view, cluster }: FrameData): readonl
       tone: 'bad',
       order: -1,
       isLost: true,
+      // The producer's controls show the acks of the next write.
+      error: first?.acks === '1' && isIntroduced(frame, 'isr') ? t().sentWith('1') : undefined,
       ...(first !== undefined &&
         cluster === undefined && {
           selection: { kind: 'request', request: first.request },
