@@ -1,5 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { Session } from '#app/run/session.svelte.ts';
+import { realSimulator } from '#app/run/testing/real-simulator';
+import { scenarioLoaders } from '#content/scenario-loaders';
 import { readLessonFile } from '#files/lesson-file';
 import { textOfCode } from '#files/link-code';
 import { writeMarkdown } from '#files/markdown/write';
@@ -8,6 +11,9 @@ import { lessonStepsOf } from '#lessons/check';
 import { isSlide, slideLines } from '#lessons/playlist';
 import { linesOf, shownBlocks } from '#lessons/slide';
 import { documentOfPlaylist } from '#migrations/talk-document';
+import { convertStoredTalk } from '#present/playlists/own-talk';
+import { playlistStore } from '#present/playlists/store.svelte.ts';
+import { MemoryKeyValue } from '#worker/storage/memory-key-value';
 
 /** The texts of all talks in a file, a link or a dump of storage. */
 async function talksIn(text: string): Promise<readonly string[]> {
@@ -28,6 +34,8 @@ for (const path of globSync('compatibility/data/*/*.{json,link.txt}'))
 
 test('the talks of files, links and storage are found', () => {
   expect(talks.length).toBeGreaterThanOrEqual(28);
+  const versions = talks.map(({ text }) => /isrscope-playlist\/(\d+)/.exec(text)?.[1]);
+  expect(versions).toEqual(expect.arrayContaining(['1', '2', '3', '4', '5', '6', '7']));
 });
 
 test.each(talks)('a talk in $path becomes a document that has all of it', async ({ text }) => {
@@ -62,4 +70,17 @@ test.each(talks)('a talk in $path becomes a document that has all of it', async 
       ];
     }),
   );
+});
+
+test.each(talks)('Edit stores that document in place of the talk in $path', async ({ text }) => {
+  const playlist = readAs('playlist', { text, name: null });
+  const store = new MemoryKeyValue();
+  const options = { loaders: scenarioLoaders, openStore: () => Promise.resolve(store) };
+  const newTab = () => new Session(realSimulator(undefined, options).simulator);
+  playlistStore.put('p-talk', playlist);
+  const id = await convertStoredTalk(newTab(), 'p-talk', playlist);
+  expect(playlistStore.find('p-talk')).toBeNull();
+  const file = await newTab().request({ type: 'exportMarkdown', id });
+  const { lesson } = await readLessonFile(file);
+  expect(lesson).toEqual(documentOfPlaylist(playlist, lesson.minutes));
 });

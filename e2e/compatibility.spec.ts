@@ -13,6 +13,8 @@ import {
 } from '#compatibility/release';
 import { RELEASE_0_6 } from '#compatibility/release-0-6';
 import { defined } from '#core/testing/defined';
+import { readLessonFile } from '#files/lesson-file';
+import { lessonStepsOf } from '#lessons/check';
 import { readSubmission } from '#tools/drills/homework/homework-format';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
 import { savedFile } from './saved-file';
@@ -70,21 +72,25 @@ async function expectRunsAndPlaylist(simulator: SimulatorPage, release: Release)
   const { address, link, file, title, note, items } = expected.playlist;
   const listed = page.getByTestId('playlist-items').locator('> li');
   const talk = release.json(file) as { items: readonly { note?: string }[] };
-  const withNote = listed.nth(talk.items.findIndex((item) => item.note === note));
-  const expectEditor = async (): Promise<void> => {
-    await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
+  const noteAt = talk.items.findIndex((item) => item.note === note);
+  const withNote = listed.nth(noteAt);
+  for (const url of [address, link.endsWith('.txt') ? release.text(link).trim() : link]) {
+    await simulator.open('#/playlists');
+    await simulator.open(url);
+    await expect(page.getByTestId('playlist-title')).toHaveText(title);
     await expect(listed).toHaveCount(items);
-    await expect(withNote.getByLabel(/^Note for/)).toHaveValue(note);
-  };
-  await simulator.open(address);
-  await expectEditor();
-  await simulator.open(link.endsWith('.txt') ? release.text(link).trim() : link);
-  await expect(page.getByTestId('playlist-title')).toHaveText(title);
-  await expect(listed).toHaveCount(items);
-  await expect(withNote).toContainText(note);
+    await expect(withNote).toContainText(note);
+  }
   await simulator.open('#/playlists');
   await page.getByLabel('Open a talk file').setInputFiles(release.path(file));
-  await expectEditor();
+  await expect(simulator.title).toContainText(title);
+  await simulator.open('#/playlists');
+  const actions = page.getByRole('group', { name: `Actions for “${title}”` });
+  const download = actions.getByRole('button', { name: 'Download' });
+  const text = await savedFile(page, () => download.click());
+  const steps = lessonStepsOf((await readLessonFile({ text, name: null })).lesson);
+  expect(steps).toHaveLength(items);
+  expect(steps[noteAt]?.step.notes).toBe(note);
 }
 
 test('the runs, progress and playlist that 6bab38c stored open', async ({ simulator, page }) => {
@@ -141,7 +147,7 @@ test('the slides, first answers, pins and preferences that a3a0c9c4 stored are k
 
   for (const { address, title, items } of defined(morePlaylists)) {
     await simulator.open(address);
-    await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
+    await expect(page.getByTestId('playlist-title')).toHaveText(title);
     await expect(page.getByTestId('playlist-items').locator('> li')).toHaveCount(items);
   }
 });
@@ -365,7 +371,7 @@ test.describe('157aa006', () => {
       (talk) => 'address' in talk,
     )) {
       await simulator.open(address);
-      await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
+      await expect(page.getByTestId('playlist-title')).toHaveText(title);
       await expect(page.getByTestId('playlist-items').locator('> li')).toHaveCount(items);
     }
     await expectRunsAndPlaylist(simulator, release);
@@ -416,7 +422,7 @@ test.describe('702117fb', () => {
     await expect(simulator.title).toContainText('Sandbox, Apache Kafka (2)');
     for (const { address, title, items } of [playlist, ...morePlaylists]) {
       await simulator.open(address);
-      await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
+      await expect(page.getByTestId('playlist-title')).toHaveText(title);
       await expect(page.getByTestId('playlist-items').locator('> li')).toHaveCount(items);
     }
     await simulator.open(answers.address);

@@ -93,9 +93,8 @@ test('a design’s talk can be kept', async ({ page }) => {
   await openDesign(page);
   await button(page, 'Put on a slide').click();
   await button(page, 'Save in this browser').click();
-  await expect(page.getByLabel('Title', { exact: true })).toHaveValue(
-    'My design: The leader is cut off',
-  );
+  await expect(page).toHaveURL(/#\/kafka\/my-/);
+  await expect(page.getByTestId('title')).toHaveText('My design: The leader is cut off');
 });
 
 test('a link is copied, or else shown to be copied, and nothing moves', async ({ page }) => {

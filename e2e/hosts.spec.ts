@@ -138,7 +138,7 @@ test.describe('on plain HTTP', () => {
     host = await staticHost('/');
   });
 
-  test('playlists are stored, links are copied, and a second tab’s command becomes a branch', async ({
+  test('talks are stored, links are copied, and a second tab’s command becomes a branch', async ({
     page,
     context,
   }) => {
@@ -146,9 +146,9 @@ test.describe('on plain HTTP', () => {
     await first.open('#/playlists');
     expect(await page.evaluate(() => isSecureContext)).toBe(false);
     await page.getByRole('button', { name: 'New talk' }).click();
-    await expect(page.getByLabel('Title')).toBeVisible();
+    await expect(first.title).toContainText('Talk 1');
     await page.reload();
-    await expect(page.getByLabel('Title')).toBeVisible();
+    await expect(first.title).toContainText('Talk 1');
 
     await branchWith(first, 'a');
     expect(await page.evaluate(() => 'locks' in navigator)).toBe(false);

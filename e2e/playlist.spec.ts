@@ -1,7 +1,10 @@
-import type { Page } from '@playwright/test';
+import { linkCode } from '#files/link-code';
+import { writePlaylist } from '#files/write-playlist';
 import { violations, violationsInBothThemes } from './axe';
 import { goBack } from './history';
-import { expect, SimulatorPage, test } from './simulator-page';
+import { expect, test } from './simulator-page';
+import { savedFile } from './saved-file';
+import { openStoredTalk } from './stored-talk';
 import { askWhatIf, currentStep, openPresenterWindow, audienceCaption } from './presentation';
 
 const APPEND = 'The leader appends “one”';
@@ -10,36 +13,27 @@ const REJECT = 'acks=all is rejected';
 const COMMITTED = '“a” is committed';
 const WAITING = '“b” waits for broker 3';
 
-const stepNames = (page: Page): Promise<readonly string[]> =>
-  page.getByTestId('playlist-items').locator('b').allTextContents();
-
-/** Creates a playlist with three steps of one scenario and two of another, a title and a note. */
-async function make(simulator: SimulatorPage): Promise<void> {
-  const { page } = simulator;
-  await simulator.open('#/playlists');
-  await page.getByRole('button', { name: 'New talk' }).click();
-  // By keys: for Firefox a value that is filled in is no change.
-  await page.getByLabel('Title').clear();
-  await page.getByLabel('Title').pressSequentially('Monday’s talk');
-  await page.getByLabel('Title').blur();
-  await add(page, 'shrink-recover-fence', [APPEND, SHRINK, REJECT]);
-  await add(page, 'slow-follower', [COMMITTED, WAITING]);
-  await page.getByLabel(`Note for 2, ${SHRINK}`).fill('Why may it leave?');
-}
-
-async function add(page: Page, scenarioId: string, names: readonly string[]): Promise<void> {
-  await page.getByLabel('Scenario', { exact: true }).selectOption(scenarioId);
-  for (const name of names) {
-    await page.getByRole('checkbox', { name }).check();
-  }
-  await page.getByRole('button', { name: 'Add selected steps' }).click();
-}
+const TITLE = 'Monday’s talk';
+const ITEMS = [
+  ...['append', 'shrink', 'refuse'].map((beat) => ({
+    modelId: 'minikafka',
+    scenarioId: 'shrink-recover-fence',
+    beat,
+    note: beat === 'shrink' ? 'Why may it leave?' : '',
+  })),
+  ...['healthy', 'waits'].map((beat) => ({
+    modelId: 'kafka',
+    scenarioId: 'slow-follower',
+    beat,
+    note: '',
+  })),
+];
 
 test('the audience view and the presenter window follow a playlist across scenarios @rest', async ({
   simulator,
 }) => {
   const { page } = simulator;
-  await make(simulator);
+  await openStoredTalk(simulator, { title: TITLE, items: ITEMS });
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(currentStep(page)).toHaveText(APPEND);
   const presenter = await openPresenterWindow(simulator);
@@ -89,11 +83,12 @@ test('the audience view and the presenter window follow a playlist across scenar
   await expect(currentStep(page)).toHaveText(COMMITTED);
   await page.keyboard.press('Escape');
   await goBack(page);
-  await expect(page.getByLabel('Title')).toHaveValue('Monday’s talk');
+  await expect(page.getByTestId('playlist-title')).toHaveText(TITLE);
 
   await test.step('the presenter sees the next scenario’s question before the audience does', async () => {
     await presenter.page.close();
-    await page.getByRole('button', { name: `Remove 4, ${COMMITTED}` }).click();
+    const shorter = writePlaylist({ title: TITLE, items: ITEMS.toSpliced(3, 1) });
+    await simulator.open(`#/playlists/${await linkCode(shorter)}`);
     await page.getByRole('button', { name: 'Present', exact: true }).click();
     await expect(currentStep(page)).toHaveText(APPEND);
     const again = await openPresenterWindow(simulator);
@@ -116,15 +111,9 @@ test('the audience view and the presenter window follow a playlist across scenar
   });
 });
 
-test('a playlist and the list are accessible, and a double click removes one item', async ({
-  simulator,
-  page,
-}) => {
-  await make(simulator);
-  await page.getByRole('button', { name: `Remove 2, ${SHRINK}` }).dblclick();
-  expect(await stepNames(page)).toEqual([APPEND, REJECT, COMMITTED, WAITING]);
-  await page.getByRole('button', { name: `Undo the removal of “${SHRINK}”` }).click();
-  await page.getByRole('button', { name: 'Summary slide' }).click();
+test('a playlist and the list are accessible', async ({ simulator, page }) => {
+  const summary = { slide: 'summary', heading: 'Summary', text: 'One', note: '' } as const;
+  await openStoredTalk(simulator, { title: TITLE, items: [...ITEMS, summary] });
   for (const place of ['a playlist', 'the list']) {
     await page.setViewportSize({ width: 1280, height: 720 });
     expect(await violationsInBothThemes(page), place).toEqual([]);
@@ -133,4 +122,33 @@ test('a playlist and the list are accessible, and a double click removes one ite
     expect(await page.evaluate(() => document.documentElement.scrollWidth), place).toBe(390);
     if (place === 'a playlist') await page.getByRole('link', { name: 'All talks' }).click();
   }
+});
+
+test('a talk stays if the browser cannot store its document, and moves once it can @rest', async ({
+  simulator,
+  page,
+}) => {
+  await openStoredTalk(simulator, { title: TITLE, items: ITEMS });
+  const edit = page.getByRole('button', { name: 'Edit', exact: true });
+  const full = `IDBObjectStore.prototype.put = () => {
+    throw new DOMException('full', 'QuotaExceededError');
+  };\n`;
+  await page.route(/simulator.*\.js/, async (route) => {
+    const body = full + (await (await route.fetch()).text());
+    await route.fulfill({ contentType: 'text/javascript', body });
+  });
+  await page.reload();
+  await edit.click();
+  await expect(page.getByTestId('failure')).toContainText('storage is full or disabled');
+  const save = page.getByRole('button', { name: 'Save as a file' });
+  expect(await savedFile(page, () => save.click())).toContain('Why may it leave?');
+
+  await page.unrouteAll();
+  await page.reload();
+  await edit.click();
+  await expect(page).toHaveURL(/#\/kafka\/my-/);
+  await simulator.open('#/playlists');
+  await page.reload();
+  await expect(page.getByTestId('my-lessons')).toContainText(TITLE);
+  await expect(page.getByRole('link', { name: TITLE })).toHaveCount(1);
 });

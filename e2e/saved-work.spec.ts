@@ -1,7 +1,8 @@
 import { clicksIn } from './double-click';
 import { doHomework, homeworkHash } from './homework';
 import { savedFile } from './saved-file';
-import { expect, test } from './simulator-page';
+import { expect, SimulatorPage, test } from './simulator-page';
+import { openStoredTalk } from './stored-talk';
 
 test('a second tab follows homework and talks @rest', async ({ page, context, browserName }) => {
   const other = await context.newPage();
@@ -9,10 +10,19 @@ test('a second tab follows homework and talks @rest', async ({ page, context, br
   await doHomework(page);
   await expect(other.getByText('✓ Solved')).toBeVisible();
 
-  for (const tab of [other, page]) await tab.goto('#/playlists');
+  await openStoredTalk(new SimulatorPage(page), { title: 'Monday', items: [] });
+  await other.goto('#/playlists');
+  const stored = other.locator('a[href^="#/playlists/p-"]');
+  await expect(stored).toHaveCount(1);
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await expect(stored).toHaveCount(0);
+
+  await page.goto('#/playlists');
   await page.getByRole('button', { name: 'New talk' }).click({ clickCount: clicksIn(browserName) });
-  await expect(page.getByText('Saved in this browser', { exact: true })).toBeVisible();
-  await expect(other.locator('a[href^="#/playlists/p-"]')).toHaveCount(1);
+  await expect(page).toHaveURL(/#\/kafka\/my-/);
+  // Every page of a headless browser has the focus all the time.
+  await other.evaluate(() => dispatchEvent(new Event('focus')));
+  await expect(other.getByTestId('my-lessons').locator('b')).toHaveText(['Monday', 'Talk 1']);
 });
 
 test('if IndexedDB never responds, homework goes on with a warning', async ({ page }) => {

@@ -2,13 +2,11 @@ import { test } from 'vitest';
 import {
   button,
   cancelDialog,
-  click,
   command,
   dialog,
   emptyProfile,
   expectText,
   field,
-  fill,
   openLearn,
   link,
   open,
@@ -17,11 +15,10 @@ import {
 } from '../testing/user';
 
 async function fileWithWork(): Promise<string> {
+  const talk = { format: 'isrscope-playlist/1', title: 'Monday', items: [] };
+  localStorage.setItem('isrscope.playlist/1/p-monday', JSON.stringify(talk));
   await open('#/minikafka/shrink-recover-fence/refuse');
   await command('produce', { Records: 'kept', acks: '1' });
-  await open('#/playlists');
-  await click(button('New talk'));
-  await fill(field('Title'), 'Monday');
   const text = await savedFile(button('Save all my work', openLearn()));
   await expectText('message', /saved as isrscope-work-[\d-]+\.json/);
   await emptyProfile();

@@ -1,28 +1,27 @@
 import { screen } from '@testing-library/dom';
 import { expect, test, onTestFinished, vi } from 'vitest';
+import { SLIDE_PICTURE_BYTES_MAX } from '#core/limits';
 import { defined } from '#core/testing/defined';
+import { linkCode } from '#files/link-code';
 import { readSubject } from '#files/single-file';
+import { writePlaylist } from '#files/write-playlist';
+import type { PlaylistItem } from '#lessons/playlist';
 import { sampled } from '#testing/sweep';
 import {
   all,
   button,
   byRole,
   click,
-  emptyProfile,
   expectText,
   field,
-  fill,
   find,
   link,
   load,
   open,
   press,
-  pressOn,
-  reload,
   savedFile,
   textOf,
   upload,
-  valueOf,
 } from '../testing/user';
 import { savedWork } from '../ui/saved-work/store.svelte';
 
@@ -36,69 +35,98 @@ const TITLE = 'Monday’s talk';
 const NOTE = 'Why may it leave?';
 
 const stepNames = () => [...(all('playlist-items')[0]?.querySelectorAll('b') ?? [])].map(textOf);
-const note = () => field(`Note for 2, ${SHRINK}`);
+const ITEMS = [
+  ...['append', 'shrink', 'refuse'].map((beat) => ({
+    modelId: 'minikafka',
+    scenarioId: 'shrink-recover-fence',
+    beat,
+    note: beat === 'shrink' ? NOTE : '',
+  })),
+  ...['healthy', 'waits'].map((beat) => ({
+    modelId: 'kafka',
+    scenarioId: 'slow-follower',
+    beat,
+    note: '',
+  })),
+];
+const STORED = '#/playlists/p-stored';
 
-/** Creates a playlist with three steps of one scenario and two of another, a title and a note. */
-async function make(): Promise<void> {
-  await open('#/playlists');
-  await click(button('New talk'));
-  await fill(field('Title'), TITLE);
-  for (const [scenarioId, names] of [
-    ['shrink-recover-fence', ORDER.slice(0, 3)],
-    ['slow-follower', ORDER.slice(3)],
-  ] as const) {
-    await fill(field(/^Scenario$/), scenarioId);
-    for (const name of names) await click(byRole('checkbox', new RegExp(name)));
-    await click(button(/^Add selected steps/));
-  }
-  await fill(note(), NOTE);
+/** Opens a playlist that an earlier release has stored. */
+async function openStored(items: readonly PlaylistItem[] = ITEMS): Promise<void> {
+  localStorage.setItem('isrscope.playlist/1/p-stored', writePlaylist({ title: TITLE, items }));
+  await load(STORED);
 }
 
-test('items are removed, restored and reordered with the focus kept, and survive a reload', async () => {
-  await make();
-  await click(button(`Remove 2, ${SHRINK}`));
-  await pressOn(button(`Remove 4, ${WAITING}`), 'Enter');
-  expect(await button(`Undo the removal of “${WAITING}”`)).toHaveFocus();
-  await press('Enter');
-  expect(await button(`Remove 4, ${WAITING}`)).toHaveFocus();
-  await click(button(`Undo the removal of “${SHRINK}”`));
-  expect(stepNames()).toEqual(ORDER);
-  expect(await note()).toHaveValue(NOTE);
+async function linkTo(items: readonly PlaylistItem[]): Promise<string> {
+  return `#/playlists/${await linkCode(writePlaylist({ title: TITLE, items }))}`;
+}
 
-  await click(button(`Move 3, ${REJECT} up`));
-  expect(await button(`Move 2, ${REJECT} up`)).toHaveFocus();
-  await press('Enter');
-  await click(button(`Remove 2, ${APPEND}`));
-  await reload();
-  await expect.poll(stepNames).toEqual([REJECT, SHRINK, COMMITTED, WAITING]);
-  expect(await field('Title')).toHaveValue(TITLE);
-  expect(await note()).toHaveValue(NOTE);
-  await click(link(/All talks/));
-  await link(new RegExp(TITLE));
+/** Expects the editor to be on the user's only lesson, and returns that lesson's file after a reload. */
+async function editedDocument(title: string): Promise<string> {
+  await expect.poll(() => location.hash).toMatch(/^#\/kafka\/my-/);
+  expect(localStorage.getItem('isrscope.editor')).toBe(location.hash.split('/')[2]);
+  await load('#/playlists');
+  const list = await find('my-lessons');
+  await expect.poll(() => [...list.querySelectorAll('b')].map(textOf)).toEqual([title]);
+  expect(savedWork.settledKeys('').join()).not.toContain('playlist');
+  return await savedFile(button('Download', 'my-lessons'));
+}
+
+test('Edit replaces a stored talk by a document, and the talk’s URL says where it went', async () => {
+  await openStored();
+  await expect.poll(stepNames).toEqual(ORDER);
+  await click(button('Edit'));
+  expect(await editedDocument(TITLE)).toContain(NOTE);
+  await open(STORED);
+  await expectText(byRole('alert'), 'it is now in My lessons');
 });
 
-test('a title survives a reload while the cursor is still in its field', async () => {
+test('an empty talk cannot be presented, but can be edited', async () => {
+  await openStored([]);
+  expect(await button('Present')).toBeDisabled();
+  await click(button('Edit'));
+  await editedDocument(TITLE);
+});
+
+test('a talk that cannot be converted says why, and is still saved as a file and deleted @full', async () => {
+  // Each of these lessons fits a file, but they do not fit one together.
+  const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="3" height="2"/>';
+  const data = `data:image/svg+xml;base64,${btoa(picture.padEnd(SLIDE_PICTURE_BYTES_MAX))}`;
+  const items = [];
+  for (const title of ['One', 'Two']) {
+    const start = { label: 'start', text: title };
+    const lesson = { title, start, steps: [], pictures: { a: data, b: data, c: data, d: data } };
+    await load('#/playlists');
+    await upload(field('Open a talk file'), 'lesson.json', JSON.stringify(lesson));
+    await expect.poll(() => location.hash).toMatch(/^#\/kafka\/my-/);
+    const scenarioId = defined(location.hash.split('/')[2]);
+    items.push({ modelId: 'kafka', scenarioId, beat: 'start', note: NOTE });
+  }
+  await openStored(items);
+  await click(button('Edit'));
+  await expectText('failure', /could not be turned into a document.*8.*not been changed/);
+  expect(await savedFile(button('Save as a file'))).toBe(writePlaylist({ title: TITLE, items }));
+  await expectText('message', 'without your own lessons');
+  await click(button('Delete…'));
+  await click(button('Delete permanently'));
+  await expect.poll(() => savedWork.settledKeys('').join()).not.toContain('playlist');
+});
+
+test('New talk opens a document in the editor', async () => {
   await open('#/playlists');
   await click(button('New talk'));
-  await fill(field('Title'), '');
-  await pressOn(field('Title'), 'a');
-  await press(' ');
-  await press('b');
-  await reload();
-  expect(await field('Title')).toHaveValue('a b');
+  expect(await editedDocument('Talk 1')).toContain('A record is committed');
 });
 
 test('a playlist is saved as a file, deleted and opened again; a damaged one loses nothing', async () => {
-  await make();
+  await openStored();
   const text = await savedFile(button('Save as a file'));
   await click(button('Delete…'));
   await click(button('Delete permanently'));
-  await screen.findByText('You have no talks yet.');
+  await expect.poll(() => savedWork.settledKeys('').join()).not.toContain('playlist');
   await upload(field('Open a talk file'), 'talk.json', text);
-  await expect.poll(stepNames).toEqual(ORDER);
-  expect(await note()).toHaveValue(NOTE);
+  expect(await editedDocument(TITLE)).toContain(NOTE);
 
-  await click(link(/All talks/));
   for (const [damaged, problem] of [
     [text.replace('"healthy"', '[]'), /line 8.*items\[3\]\.beat.*a string/],
     [text.slice(0, -20), /Cannot open talk\.json \(line \d+, column \d+\): /],
@@ -110,33 +138,27 @@ test('a playlist is saved as a file, deleted and opened again; a damaged one los
     await upload(field('Open a talk file'), 'talk.json', damaged);
     await expect.poll(() => textOf(screen.getByRole('alert'))).toMatch(problem);
   }
+  await link(new RegExp(TITLE));
+});
+
+test('a stored talk that cannot be read says why, and hides no other', async () => {
   localStorage.setItem('isrscope.playlist/1/p-old', '{"format":"isrscope-playlist/1"}');
-  await reload();
+  await openStored();
+  await click(link(/All talks/));
   await expectText(document.body, 'p-old cannot be read. title: is missing');
   await link(new RegExp(TITLE));
 });
 
-test('a link opens a playlist in another browser; a damaged link says what is wrong', async () => {
-  await make();
-  await click(field('with my notes'));
-  await click(button('Copy the link'));
-  const address = await valueOf(field('Link to this talk'));
-  expect(await field('with my notes')).not.toBeChecked();
-  await click(button('Copy the link'));
-  await expectText(document.body, 'Your notes are not in the link.');
-  const withoutNotes = await valueOf(field('Link to this talk'));
-  await emptyProfile();
-  await load(withoutNotes);
-  await expect.poll(stepNames).toEqual(ORDER);
-  expect(textOf(document.body)).not.toContain(NOTE);
-  await load(address);
+test('a link opens a playlist, which is saved as a document; a damaged link says what is wrong', async () => {
+  const url = await linkTo(ITEMS);
+  await load(url);
   await expectText('playlist-title', TITLE);
   await expect.poll(stepNames).toEqual(ORDER);
   await expectText('playlist-items', NOTE);
   expect(savedWork.settledKeys('').join()).not.toContain('playlist');
   await click(button('Save in this browser'));
-  expect(await field('Title')).toHaveValue(TITLE);
-  await load(address.slice(0, -10));
+  expect(await editedDocument(TITLE)).toContain(NOTE);
+  await load(url.slice(0, -10));
   await expectText(byRole('alert'), 'The link is incomplete or damaged');
   await click(link('Go to my talks'));
   await link(new RegExp(TITLE));
@@ -150,7 +172,7 @@ test('an HTML file has the notes only if they are ticked in this dialog', async 
     vi.unstubAllGlobals();
     made.mockRestore();
   });
-  await make();
+  await openStored();
   for (const withNotes of [true, false]) {
     await click(button('Export…'));
     expect(await field(/^With my notes/)).not.toBeChecked();
@@ -182,19 +204,12 @@ test('an item that this version does not have says so, and the rest can be prese
   await button('Export…');
 });
 
-test('slides are added and edited, travel in a link, and stay plain text @full', async () => {
-  await make();
-  await click(button('Title slide'));
-  expect(await field('Heading of slide 1')).toHaveFocus();
-  await click(button('Summary slide'));
-  await fill(field('Heading of slide 7'), '');
+test('slides travel in a link, and stay plain text @full', async () => {
+  const title = { slide: 'title', heading: TITLE, text: '', note: '' } as const;
+  const summary = { ...title, slide: 'summary', text: '**One**\n<img src=x>' } as const;
+  await openStored([title, ...ITEMS, { ...summary, heading: '' }]);
   await expectText(document.body, 'Slide 7 cannot be presented. Check the field “Heading”');
-  await fill(field('Heading of slide 7'), '<i>Sum</i>');
-  await fill(field('Text of slide 7'), '**One**\n<img src=x>');
-  await click(field('with my notes'));
-  await click(button('Copy the link'));
-  const address = await valueOf(field('Link to this talk'));
-  await emptyProfile();
+  const address = await linkTo([title, ...ITEMS, { ...summary, heading: '<i>Sum</i>' }]);
   await load(address);
   await expect.poll(stepNames).toEqual([TITLE, ...ORDER, '<i>Sum</i>']);
   await click(button('Export…'));
@@ -271,10 +286,9 @@ test('a ready-made talk is presented in one click, and its copy can be edited @f
 
   await load('#/playlists/talk-15');
   await click(button('Copy and edit'));
-  await fill(field(/^Note for 1,/), 'My own opening');
-  await reload();
-  expect(await valueOf(field('Title'))).toMatch(/\(copy\)$/);
-  expect(await field(/^Note for 1,/)).toHaveValue('My own opening');
+  expect(await editedDocument('The ISR: shrinking, rejoining and fencing (copy)')).toContain(
+    'Say that every picture comes from a running model',
+  );
 });
 
 test('the audience does not see the name of a step that answers an upcoming question', async () => {

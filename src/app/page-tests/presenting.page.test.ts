@@ -1,5 +1,9 @@
 import { fireEvent } from '@testing-library/dom';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { defined } from '#core/testing/defined';
+import { linkCode } from '#files/link-code';
+import { writePlaylist } from '#files/write-playlist';
+import { readyMadeTalk } from '#present/playlists/ready-made';
 import type { SavedPresentation } from '#present/saved-presentation';
 import {
   all,
@@ -73,12 +77,10 @@ test('a reload before a talk’s next run has opened resumes at the slide on scr
   await expectText('slide', /^What to remember/);
 });
 
-test('an own talk and a talk from a link resume', async () => {
-  await open('#/playlists/talk-5');
-  await click(button('Copy and edit'));
-  await click(button('Copy the link'));
-  const { hash } = new URL(await valueOf(field('Link to this talk')));
-  for (const url of [location.href, hash]) {
+test('a stored talk and a talk from a link resume', async () => {
+  const text = writePlaylist(defined(await readyMadeTalk('talk-5')).playlist);
+  localStorage.setItem('isrscope.playlist/1/p-stored', text);
+  for (const url of ['#/playlists/p-stored', `#/playlists/${await linkCode(text)}`]) {
     await load(url);
     await click(button(/^Present from 8,/));
     await expectText('slide', /^Leader failover/);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { linkCode } from '#files/link-code';
 import {
   all,
   button,
@@ -29,8 +30,7 @@ test('a playlist’s handout shows a Try it among the lesson’s steps', async (
     scenarioId,
     beat: label,
   }));
-  await open('#/playlists');
-  await upload(field('Open a talk file'), 'talk.json', JSON.stringify({ items }));
+  await open(`#/playlists/${await linkCode(JSON.stringify({ items }))}`);
   await click(button('Export…'));
   await click(field('Handout'));
   await click(link('Open the handout'));

@@ -3,12 +3,16 @@
   import t from '#texts/playlist';
   import { isLinkCode } from '#files/link-code';
   import { ACCEPTED_FILES, getFileOpener } from '#app/ui/file-opener';
-  import { playlistStore, type SavedPlaylist } from './store.svelte';
+  import { playlistStore } from './store.svelte';
   import { lengthText, problemText } from './labels';
   import { saveFile } from '#app/run/run-files';
-  import PlaylistEditor from './PlaylistEditor.svelte';
-  import SharedPlaylist from './SharedPlaylist.svelte';
-  import ReadyMadeTalk from './ReadyMadeTalk.svelte';
+  import MyLessons from '#app/features/learn/MyLessons.svelte';
+  import { OwnLessonList } from '#app/features/learn/own-lessons.svelte.ts';
+  import EditButton from './EditButton.svelte';
+  import { linkedPlaylist } from './linked-playlist';
+  import { addNewTalk, addPlaylist } from './own-talk';
+  import StoredTalkActions from './StoredTalkActions.svelte';
+  import TalkPage from './TalkPage.svelte';
   import TalkList from './TalkList.svelte';
   import { isTalkId } from '#content/talks/ids';
   import LoadFailure from '#app/ui/LoadFailure.svelte';
@@ -17,7 +21,7 @@
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { readyMadeTalks, type Talk } from './ready-made';
 
-  /** The ready-made talks and the user's playlists, or one of them, or a playlist from a link. */
+  /** The ready-made talks and the user's own, or one of them, or a talk from a link. */
   const {
     onpresent,
     id,
@@ -25,9 +29,12 @@
     onpresent: (from: TalkStart) => void;
     /** The id of a talk or a saved playlist, or the code of a link. */ id: string | null;
   } = $props();
-  const { session } = getRunContext();
+  const context = getRunContext();
+  const { session } = context;
+  const own = new OwnLessonList(context);
   const openFiles = getFileOpener();
   const { catalogue } = $derived(session);
+  const code = $derived(id !== null && isLinkCode(id) ? id : null);
   const open = $derived(id === null ? null : playlistStore.find(id));
   /** Null while they load, and empty if they could not be loaded. */
   let talks = $state.raw<readonly Talk[] | null>(null);
@@ -43,36 +50,39 @@
       });
   });
 
-  function goTo(next: string): void {
-    location.hash = `#/playlists/${next}`;
-  }
-
-  /** A name that tells them apart, until they have their own. */
-  function freeTitle(): string {
-    const titles = new Set(playlistStore.kept.map(({ playlist }) => playlist?.title));
-    for (let number = 1; ; number += 1) {
-      const title = t().newTitle(number);
-      if (!titles.has(title)) return title;
-    }
-  }
-
-  function nameOf({ id: kept, playlist }: SavedPlaylist): string {
-    return playlist?.title ?? kept;
+  async function copy(talkId: string): Promise<string> {
+    return (await session.request({ type: 'copyLesson', id: talkId })).id;
   }
 </script>
+
+<!-- Another tab may have moved a talk to My lessons, which follows the catalogue. -->
+<svelte:window onfocus={() => session.refreshCatalogue()} />
 
 <div class="stack loose">
   {#if catalogue === null || savedWork.isLoading || talks === null}
     <p role="status">{t().loading}</p>
   {:else if talk !== undefined}
-    <ReadyMadeTalk {talk} {catalogue} {onpresent} oncopied={goTo} />
-  {:else if id !== null && isLinkCode(id)}
-    {#key id}
-      <SharedPlaylist {onpresent} {catalogue} code={id} onkept={goTo} />
-    {/key}
+    <TalkPage id={talk.id} playlist={talk.playlist} hint={t().notesHint} {catalogue} {onpresent}>
+      <EditButton label={t().copyAndEdit} add={() => copy(talk.id)} />
+    </TalkPage>
+  {:else if code !== null}
+    {#await linkedPlaylist(session, code) then { playlist, problem }}
+      {#if playlist === null}
+        <p class="error" role="alert">
+          {t().linkInvalid(problem === null ? '' : problemText(problem))}
+        </p>
+        <p><a href="#/playlists">{t().ownPlaylistsLink}</a></p>
+      {:else}
+        <TalkPage id={code} {playlist} hint={t().fromLink} {catalogue} {onpresent}>
+          <EditButton label={t().saveInBrowser} add={() => addPlaylist(session, playlist)} />
+        </TalkPage>
+      {/if}
+    {/await}
   {:else if open !== null && open.playlist !== null}
     {#key open.id}
-      <PlaylistEditor {onpresent} {catalogue} id={open.id} playlist={open.playlist} />
+      <TalkPage id={open.id} playlist={open.playlist} hint={t().editHint} {catalogue} {onpresent}>
+        <StoredTalkActions id={open.id} playlist={open.playlist} />
+      </TalkPage>
     {/key}
   {:else}
     {#if id !== null && open === null && !isTalkId(id)}
@@ -89,51 +99,8 @@
     <p>
       {t().introduction}
     </p>
-    <ul class="stack">
-      {#each playlistStore.kept as kept (kept.id)}
-        <li class="card inline">
-          {#if kept.playlist !== null}
-            <a href={`#/playlists/${kept.id}`}>{nameOf(kept)}</a>
-            <span class="muted">{lengthText(catalogue, kept.playlist)}</span>
-            {#if playlistStore.statusOf(kept.id) === 'unsaved'}
-              <span class="error">
-                {t().unsaved}
-              </span>
-            {/if}
-          {:else if kept.problem !== null}
-            <span class="error">{t().unreadable(nameOf(kept), problemText(kept.problem))}</span>
-            <button
-              type="button"
-              onclick={() => {
-                saveFile(`${kept.id}.json`, kept.text);
-              }}
-            >
-              {t().saveAsFile}
-            </button>
-            <button
-              type="button"
-              onclick={() => {
-                playlistStore.remove(kept.id);
-              }}
-            >
-              {t().delete}
-            </button>
-          {/if}
-        </li>
-      {:else}
-        <li class="card inline">{t().noPlaylists}</li>
-      {/each}
-    </ul>
     <p class="inline loose">
-      <button
-        type="button"
-        onclick={({ detail: clicks }) => {
-          // The button stays while the talk is stored, so it also gets the second half of a double click.
-          if (clicks < 2) void playlistStore.add({ title: freeTitle(), items: [] }).then(goTo);
-        }}
-      >
-        {t().newPlaylist}
-      </button>
+      <EditButton label={t().newPlaylist} add={() => addNewTalk(session)} />
       <label class="fine">
         {t().openFile}
         <input
@@ -146,6 +113,37 @@
         />
       </label>
     </p>
+    {#if playlistStore.kept.length > 0}
+      <ul class="stack">
+        {#each playlistStore.kept as kept (kept.id)}
+          <li class="card inline">
+            {#if kept.playlist !== null}
+              <a href={`#/playlists/${kept.id}`}>{kept.playlist.title}</a>
+              <span class="muted">{lengthText(catalogue, kept.playlist)}</span>
+            {:else if kept.problem !== null}
+              <span class="error">{t().unreadable(kept.id, problemText(kept.problem))}</span>
+              <button
+                type="button"
+                onclick={() => {
+                  saveFile(`${kept.id}.json`, kept.text);
+                }}
+              >
+                {t().saveAsFile}
+              </button>
+              <button
+                type="button"
+                onclick={() => {
+                  playlistStore.remove(kept.id);
+                }}
+              >
+                {t().delete}
+              </button>
+            {/if}
+          </li>
+        {/each}
+      </ul>
+    {/if}
+    <MyLessons list={own} />
   {/if}
 </div>
 

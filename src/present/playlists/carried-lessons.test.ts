@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { Session } from '#app/run/session.svelte.ts';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { defined } from '#core/testing/defined';
-import { textOfCode } from '#files/link-code';
+import { linkCode } from '#files/link-code';
+import { outgoingTalk, WITHOUT_NOTES } from '#files/outgoing';
 import { readAs } from '#files/read-file';
 import { readShareCode, writeShareCode } from '#files/share-code';
 import {
@@ -13,42 +14,29 @@ import {
   SHOWN_BY_LESSON,
   SHOWN_BY_TALK,
 } from '#files/testing/planted';
-import { isStep } from '#lessons/playlist';
-import { adoptPlaylist, playlistCodeOf, playlistFileOf } from './carried-lessons';
+import { playlistFileOf, withLessonIds } from './carried-lessons';
 import { playlistProblem } from './labels';
 import { linkedPlaylist } from './linked-playlist';
 
 async function author() {
   const session = new Session(realSimulator().simulator);
-  const { lessons, ...file } = readAs('playlist', { text: plantedTalk(), name: null });
-  const talk = await adoptPlaylist(
-    session,
-    { ...file, lessons: lessons.slice(0, 1) },
-    { keep: true },
-  );
-  const code = await playlistCodeOf(session, talk, { withNotes: false });
-  return { session, talk, code, id: defined(talk.items.find(isStep)).scenarioId };
+  const text = PLANTED_LESSON;
+  const { id } = await session.request({ type: 'addLesson', text, name: null, keep: true });
+  await session.refreshCatalogue();
+  const { title, items, lessons } = readAs('playlist', { text: plantedTalk(), name: null });
+  const ids = new Map([[defined(lessons[0]).id, id]]);
+  return { session, talk: { title, items: withLessonIds(items, ids) }, id };
 }
 
 test('a talk’s file has everything, and its link only what it shows', async () => {
-  const { session, talk, code } = await author();
-  expect(markersIn(await playlistFileOf(session, talk))).toEqual(
-    [...markersIn(PLANTED_LESSON), ...NOTES, '@heading'].sort(),
-  );
-  expect(markersIn(await textOfCode(code))).toEqual(SHOWN_BY_TALK);
+  const { session, talk } = await author();
+  const text = await playlistFileOf(session, talk);
+  expect(markersIn(text)).toEqual([...markersIn(PLANTED_LESSON), ...NOTES, '@heading'].sort());
+  const sent = outgoingTalk({ text, name: null }, WITHOUT_NOTES);
+  expect(markersIn(sent)).toEqual(SHOWN_BY_TALK);
   const recipient = new Session(realSimulator().simulator);
-  const { playlist } = await linkedPlaylist(recipient, code, { keep: true });
+  const { playlist } = await linkedPlaylist(recipient, await linkCode(sent));
   expect(playlistProblem(defined(recipient.catalogue), defined(playlist))).toBeNull();
-});
-
-test('a link that its author saves uses the whole lesson, and adds no shorter one', async () => {
-  const { session, code, id } = await author();
-  const { text } = await session.request({ type: 'exportLesson', id });
-  await linkedPlaylist(session, code, { keep: false });
-  const { playlist } = await linkedPlaylist(session, code, { keep: true });
-  expect(playlist?.items.find(isStep)?.scenarioId).toBe(id);
-  expect((await session.request({ type: 'ownLessons' })).entries).toMatchObject([{ id }]);
-  expect(await session.request({ type: 'exportLesson', id })).toMatchObject({ text });
 });
 
 test('a lesson’s link or embed lacks what only its editor shows, even if made from an older link', async () => {

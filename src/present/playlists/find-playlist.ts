@@ -18,7 +18,7 @@ export async function playlistToShow(session: Session, id: string): Promise<Play
   // This also leaves the caller's effect, which would otherwise run again whenever the catalogue is refreshed.
   await savedWork.settled();
   const found = isLinkCode(id)
-    ? await linkedPlaylist(session, id, { keep: false })
+    ? await linkedPlaylist(session, id)
     : ((await readyMadeTalk(id)) ?? playlistStore.find(id));
   if (found === null) return t().notFound(id);
   const { playlist } = found;

@@ -1,25 +1,28 @@
 import { InputError } from '#core/model';
+import { writeLesson } from '#files/lesson-format';
 import { textOfCode } from '#files/link-code';
 import { readAs } from '#files/read-file';
 import type { Session } from '#app/run/session.svelte.ts';
 import { RejectedRequest } from '#app/run/simulator';
-import { adoptPlaylist } from './carried-lessons';
+import { withLessonIds } from './carried-lessons';
 import type { SavedPlaylist } from './store.svelte';
 
-/** The playlist of a link, or why it cannot be read. With `keep`, the lessons that it carries are added to Learn. */
+/** The playlist of a link, or why it cannot be read. The lessons that it carries become guests. */
 export async function linkedPlaylist(
   session: Session,
   code: string,
-  options: { keep: boolean },
 ): Promise<Pick<SavedPlaylist, 'playlist' | 'problem'>> {
   try {
-    const text = await textOfCode(code);
-    const playlist = await adoptPlaylist(
-      session,
-      readAs('playlist', { text, name: null }),
-      options,
-    );
-    return { playlist, problem: null };
+    const source = { text: await textOfCode(code), name: null };
+    const { title, items, lessons } = readAs('playlist', source);
+    const ids = new Map<string, string>();
+    for (const lesson of lessons) {
+      const text = writeLesson(lesson);
+      const added = await session.request({ type: 'addLesson', text, name: null, keep: false });
+      ids.set(lesson.id, added.id);
+    }
+    if (ids.size > 0) await session.refreshCatalogue();
+    return { playlist: { title, items: withLessonIds(items, ids) }, problem: null };
   } catch (error) {
     if (error instanceof InputError) return { playlist: null, problem: error };
     if (!(error instanceof RejectedRequest)) throw error;

@@ -4,7 +4,7 @@ import { SLIDE_KINDS, type Playlist, type PlaylistItem } from '#lessons/playlist
 import type { LessonStep, Scenario } from '#lessons/scenario';
 import { linesOf } from '#lessons/slide';
 
-/** A ready-made talk as its page lists it, and as the talk editor copies it. */
+/** A ready-made talk as its page lists it. */
 export interface Talk {
   /** Names it in URLs, as in `#/playlists/talk-15`. */
   readonly id: string;

@@ -13,20 +13,17 @@ import type { RunContext } from '../../run/context';
 import type { ToolOpener } from '../../run/page-tool';
 import { openAllWork } from '../all-work/actions';
 import { editing } from '../editor/editing.svelte';
-import { adoptPlaylist } from '#present/playlists/carried-lessons';
-import { playlistStore } from '#present/playlists/store.svelte.ts';
+import { addPlaylist, openInEditor } from '#present/playlists/own-talk';
 import type { Input } from '../../ui/file-opener';
 import { picturesAmong, withDroppedPictures } from './dropped-pictures';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */
 const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boolean>> = {
   run: (source, { runs }) => runs.importRun(source),
-  playlist(source, { session }) {
+  playlist(source, context) {
+    const { session } = context;
     const content = readAs('playlist', source);
-    return session.attempt(async () => {
-      const playlist = await adoptPlaylist(session, content, { keep: true });
-      location.hash = `#/playlists/${await playlistStore.add(playlist)}`;
-    });
+    return session.attempt(async () => openInEditor(context, await addPlaylist(session, content)));
   },
   lesson: ({ text, name }, { session, runs }) =>
     session.attempt(async () => {

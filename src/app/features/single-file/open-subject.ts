@@ -9,7 +9,7 @@ import { sendRequest, type Simulator } from '../../run/simulator';
 import { scenarioHash } from '../../ui/routes/route';
 import { savedWork } from '../../ui/saved-work/store.svelte';
 
-/** The id of the file's talk among the user's. It is the same at every start, so that the talk is added once and keeps its edits. */
+/** The id of the file's talk among the user's. It is the same at every start, so that the talk is listed once. */
 const TALK_ID = 'p-file';
 
 export interface Opening {
@@ -47,10 +47,8 @@ export async function addSubject(simulator: Simulator, subject: ExportSubject): 
       const ids = new Map<string, string>();
       for (const lesson of lessons) ids.set(lesson.id, await addLesson(writeLesson(lesson)));
       await savedWork.settled();
-      if (playlistStore.find(TALK_ID) === null) {
+      if (playlistStore.find(TALK_ID) === null)
         playlistStore.put(TALK_ID, { title, items: withLessonIds(items, ids) });
-        playlistStore.markDownloaded(TALK_ID);
-      }
       return talkOpening(TALK_ID);
     }
     default:
