@@ -149,6 +149,6 @@ test('a talk stays if the browser cannot store its document, and moves once it c
   await expect(page).toHaveURL(/#\/kafka\/my-/);
   await simulator.open('#/playlists');
   await page.reload();
-  await expect(page.getByTestId('my-lessons')).toContainText(TITLE);
-  await expect(page.getByRole('link', { name: TITLE })).toHaveCount(1);
+  await expect(page.getByTestId('my-lessons').locator('b')).toHaveText([TITLE]);
+  await expect(page.locator('a[href^="#/playlists/p-"]')).toHaveCount(0);
 });

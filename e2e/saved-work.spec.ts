@@ -12,6 +12,8 @@ test('a second tab follows homework and talks @rest', async ({ page, context, br
 
   await openStoredTalk(new SimulatorPage(page), { title: 'Monday', items: [] });
   await other.goto('#/playlists');
+  // Other tabs are not told of what is imported from localStorage.
+  await other.reload();
   const stored = other.locator('a[href^="#/playlists/p-"]');
   await expect(stored).toHaveCount(1);
   await page.getByRole('button', { name: 'Edit', exact: true }).click();

@@ -10,14 +10,12 @@ import {
   button,
   click,
   expectText,
-  field,
   find,
   idle,
   load,
   open,
   press,
   reload,
-  valueOf,
   textOf,
 } from '../testing/user';
 

@@ -1,17 +1,6 @@
 import { expect, test } from 'vitest';
 import { linkCode } from '#files/link-code';
-import {
-  all,
-  button,
-  click,
-  expectText,
-  field,
-  link,
-  open,
-  press,
-  textOf,
-  upload,
-} from '../testing/user';
+import { all, button, click, expectText, field, link, open, press, textOf } from '../testing/user';
 
 const scenarioId = 'acks-and-min-isr';
 

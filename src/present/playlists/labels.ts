@@ -27,7 +27,7 @@ export function problemText({ field, reason }: { field: string; reason: string }
   return field === 'link' ? capitalized(reason) : t().problem(field, reason);
 }
 
-export function slideKindName(kind: PlaylistSlide['slide']): string {
+function slideKindName(kind: PlaylistSlide['slide']): string {
   return t()[`${kind}Slide`];
 }
 

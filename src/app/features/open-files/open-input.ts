@@ -23,7 +23,9 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
   playlist(source, context) {
     const { session } = context;
     const content = readAs('playlist', source);
-    return session.attempt(async () => openInEditor(context, await addPlaylist(session, content)));
+    return session.attempt(async () => {
+      openInEditor(context, await addPlaylist(session, content));
+    });
   },
   lesson: ({ text, name }, { session, runs }) =>
     session.attempt(async () => {
