@@ -120,6 +120,7 @@ test('the document carries the whole of a lesson of the user’s, and outlasts i
   await session.request({ type: 'deleteLesson', id: own });
   const { text } = await session.request({ type: 'exportLesson', id });
   expect(markersIn(text)).toEqual(markersIn(PLANTED_LESSON));
+  expect(markersIn(JSON.stringify(await documentOf(session, id)))).toEqual(markersIn(text));
   const added = await session.request({ type: 'addLesson', text, name: null, keep: false });
   expect(added.problems.filter((problem) => problem.includes('include'))).toEqual([]);
 });
