@@ -71,6 +71,8 @@ export default defineConfig({
           environment: 'happy-dom',
           environmentOptions: { happyDOM: { width: 1280, height: 720 } },
           deps: { optimizer: { client: { enabled: true } } },
+          // Otherwise the page and CodeMirror's own packages each load a copy of its state module.
+          server: { deps: { inline: [/@codemirror\//] } },
           include: [PAGE_TESTS],
           setupFiles: ['src/app/testing/setup.ts'],
         },
