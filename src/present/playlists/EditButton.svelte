@@ -12,7 +12,9 @@
     if (clicks > 1 || isAdding) return;
     isAdding = true;
     await context.session
-      .attempt(async () => openInEditor(context, await add()))
+      .attempt(async () => {
+        openInEditor(context, await add());
+      })
       .finally(() => (isAdding = false));
   }
 </script>

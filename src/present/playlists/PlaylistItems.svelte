@@ -50,7 +50,9 @@
         disabled={!isWhole}
         aria-label={t().presentFrom(t().item(at + 1, label))}
         title={t().presentFromHere}
-        onclick={() => onpresent(at)}
+        onclick={() => {
+          onpresent(at);
+        }}
       >
         ▸
       </button>

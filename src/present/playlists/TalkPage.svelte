@@ -31,11 +31,23 @@
 <h2 {id} tabindex="-1" data-testid="playlist-title">{playlist.title}</h2>
 <p>{lengthText(catalogue, playlist)}</p>
 <p class="inline">
-  <button type="button" class="primary" disabled={problem !== null} onclick={() => present(0)}>
+  <button
+    type="button"
+    class="primary"
+    disabled={problem !== null}
+    onclick={() => {
+      present(0);
+    }}
+  >
     {t().present}
   </button>
   {#if problem === null}
-    <button type="button" onclick={() => dialogs.open({ kind: 'export', talkId: id })}>
+    <button
+      type="button"
+      onclick={() => {
+        dialogs.open({ kind: 'export', talkId: id });
+      }}
+    >
       {t().export}
     </button>
   {/if}
