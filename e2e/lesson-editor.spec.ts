@@ -1,9 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { SLIDE_PICTURE_BYTES_MAX } from '#core/limits';
 import { violationsInBothThemes } from './axe';
 import { editorOf } from './editor';
 import { audienceCaption } from './presentation';
 import { expectSuccess, record } from './recorder';
+import { savedFile } from './saved-file';
 import { sharedLink } from './shared-link';
 import { expect, SimulatorPage, test } from './simulator-page';
 
@@ -214,4 +216,66 @@ test('a sandbox run becomes a lesson that is shared, presented, embedded and rec
   expect(readFileSync(join(folder, 'sandbox-apache-kafka.lesson.vtt'), 'utf8')).toContain(
     'Broker 2 is gone.',
   );
+});
+
+test('a photo is made upright and small and loses its EXIF block, and a bad file is refused @rest', async ({
+  simulator,
+  page,
+}) => {
+  const editor = await newLesson(simulator);
+  const choose = (buffer: Buffer) =>
+    editor.panel.locator('input').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer });
+  const bytesOf = (data: string) => Buffer.from(data.split(',')[1] ?? '', 'base64');
+  for (const [file, reason] of [
+    [Buffer.from('Some notes'), 'is not a PNG'],
+    [
+      Buffer.from('89504e470d0a1a0a0000000d49484452000000030000000208020000001216', 'hex'),
+      'damaged',
+    ],
+    [Buffer.from('<svg>'.padEnd(SLIDE_PICTURE_BYTES_MAX + 1)), 'the limit is 1,024 KiB'],
+  ] as const) {
+    await choose(file);
+    await expect(page.getByTestId('message')).toContainText(reason);
+  }
+  // The start of a JPEG, and an EXIF block that turns it by 90 degrees.
+  const exif = Buffer.from(
+    'ffd8ffe100224578696600004d4d002a00000008000101120003000000010006000000000000',
+    'hex',
+  );
+  for (const [width, height, expected] of [
+    [400, 300, [300, 400]],
+    [4000, 3000, [1440, 1920]],
+  ] as const) {
+    const url = await page.evaluate(
+      (size) => Object.assign(document.createElement('canvas'), size).toDataURL('image/jpeg'),
+      { width, height },
+    );
+    await choose(Buffer.concat([exif, bytesOf(url).subarray(2)], width * 1_000));
+    const image = page.getByTestId('slide').locator('img').last();
+    await expect(image).toHaveJSProperty('naturalWidth', expected[0]);
+    await expect(image).toHaveJSProperty('naturalHeight', expected[1]);
+  }
+  const stored = (await editor.source()).match(/data:.*/g) ?? [];
+  expect(stored.map((data) => bytesOf(data).includes('Exif'))).toEqual([false, false]);
+});
+
+test('a text that the browser cannot store is offered as a file, and the page asks before it is left', async ({
+  simulator,
+  page,
+}) => {
+  const editor = await newLesson(simulator);
+  const mayLeave = () =>
+    page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  expect(await mayLeave()).toBe(true);
+  for (const worker of page.workers())
+    await worker.evaluate(() => {
+      IDBObjectStore.prototype.put = () => {
+        throw new DOMException('full', 'QuotaExceededError');
+      };
+    });
+  await page.keyboard.insertText('Only in this tab.');
+  await expect(editor.message).toContainText('could not store');
+  expect(await mayLeave()).toBe(false);
+  const file = await savedFile(page, () => editor.button('Download as a file').click());
+  expect(file).toContain('Only in this tab.');
 });

@@ -64,10 +64,6 @@ export function isStep(item: PlaylistItem): item is PlaylistStep {
   return !isSlide(item);
 }
 
-export function hasNotes({ items }: Playlist): boolean {
-  return items.some(({ note }) => note !== '');
-}
-
 /** The lines of a slide's text, without the empty ones. */
 export function slideLines({ text }: Pick<PlaylistSlide, 'text'>): readonly string[] {
   return text

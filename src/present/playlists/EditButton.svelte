@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '#app/run/context';
-  import { openInEditor } from './own-talk';
+  import { openInEditor } from '#app/features/editor/start-editing';
 
   /** `add` makes one of the user's lessons and resolves with its id, which the button opens in the editor. */
   const { label, add }: { label: string; add: () => Promise<string> } = $props();

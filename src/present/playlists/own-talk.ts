@@ -1,6 +1,4 @@
 /** The ways in which a talk becomes one of the user's own lessons. Each resolves with its id, or rejects with RejectedRequest. */
-import { editing } from '#app/features/editor/editing.svelte.ts';
-import type { RunContext } from '#app/run/context';
 import { scenarioOf } from '#app/run/scenario-of';
 import type { Session } from '#app/run/session.svelte.ts';
 import { RejectedRequest } from '#app/run/simulator';
@@ -13,11 +11,6 @@ import t from '#texts/playlist';
 import { lessonsOf, rejection } from './carried-lessons';
 import { playlistMinutes } from './duration';
 import { playlistStore } from './store.svelte';
-
-export function openInEditor({ runs }: RunContext, id: string): void {
-  editing.open(id);
-  runs.openScenario(id);
-}
 
 /** A title slide and one step with commands, under a title that none of the user's lessons has. */
 export async function addNewTalk(session: Session): Promise<string> {

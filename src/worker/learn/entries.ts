@@ -30,7 +30,7 @@ export function learnEntryOf(scenario: Scenario): LearnEntry {
     summary,
     language,
     level,
-    minutes: minutesOf(scenario),
+    minutes: scenario.minutes ?? minutesOf(scenario),
     version: kafkaVersionOf(scenario),
     terms: termsOf(scenario),
     keyPoints: keyPointsOf(scenario),

@@ -69,7 +69,7 @@
   ondropcapture={takePictures}
   onbeforeunload={(event) => {
     void draft.save();
-    if (draft.status === 'notStored') event.preventDefault();
+    if (draft.status !== 'saved') event.preventDefault();
   }}
 />
 

@@ -14,13 +14,10 @@
   }
 </script>
 
-<!-- A separator that can be moved is a control. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <div
-  role="separator"
+  role="slider"
   tabindex="0"
   aria-label={t().width}
-  aria-orientation="vertical"
   aria-valuemin={LIMITS.min}
   aria-valuemax={LIMITS.max}
   aria-valuenow={editing.width}

@@ -5,6 +5,11 @@ import type { RunContext } from '../../run/context';
 import { editing } from './editing.svelte';
 import t from '#texts/editor-menu';
 
+export function openInEditor({ runs }: RunContext, id: string): void {
+  editing.open(id);
+  runs.openScenario(id);
+}
+
 /** What {@link startEditing} does for a run, as a menu item. */
 export function editActionName(run: RunInfo | null): string {
   if (run === null || isOwn(run)) return t().turnIntoLesson;
@@ -32,14 +37,14 @@ export async function startEditing({ session, player }: RunContext): Promise<voi
 
 /** Opens the editor on a new document, which is empty or else plays a comparison. */
 export async function startNewLesson(
-  { session, runs }: RunContext,
+  context: RunContext,
   compared?: Extract<ComparisonSource, { kind: 'changes' }>,
 ): Promise<void> {
+  const { session } = context;
   await session.attempt(async () => {
     const { id } = await (compared === undefined
       ? session.request({ type: 'newLesson' })
       : session.request({ type: 'lessonFromComparison', ...compared }));
-    editing.open(id);
-    runs.openScenario(id);
+    openInEditor(context, id);
   });
 }

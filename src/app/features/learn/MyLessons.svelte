@@ -6,13 +6,14 @@
   import { keepFocus } from '../../ui/keep-focus';
   import common from '#texts/common';
   import { downloadLesson } from '../editor/download';
-  import { editing } from '../editor/editing.svelte';
+  import { openInEditor } from '../editor/start-editing';
   import { startHash } from './entries.svelte';
   import t from '#texts/my-lessons';
   import type { OwnLessonList } from './own-lessons.svelte';
 
   const { list }: { list: OwnLessonList } = $props();
-  const { session, runs } = getRunContext();
+  const context = getRunContext();
+  const { session } = context;
   let renaming = $state<{ id: string; title: string } | null>(null);
 
   function rename(event: SubmitEvent): void {
@@ -24,11 +25,6 @@
   function select(input: HTMLInputElement): void {
     input.focus();
     input.select();
-  }
-
-  function edit(id: string): void {
-    editing.open(id);
-    runs.openScenario(id);
   }
 </script>
 
@@ -79,7 +75,9 @@
               <small>{t().facts(entry.minutes, modelOf(entry.modelId).name)}</small>
             </a>
             <div class="inline" role="group" aria-label={t().actionsFor(title)}>
-              <button type="button" onclick={edit.bind(null, id)}>{t().edit}</button>
+              <button type="button" onclick={openInEditor.bind(null, context, id)}>
+                {t().edit}
+              </button>
               <button type="button" onclick={() => (renaming = { id, title })}>{t().rename}</button>
               <button type="button" onclick={() => list.duplicate(id)}>{t().duplicate}</button>
               {@render fileActions(id, title, 'exportMarkdown')}

@@ -13,7 +13,8 @@ import type { RunContext } from '../../run/context';
 import type { ToolOpener } from '../../run/page-tool';
 import { openAllWork } from '../all-work/actions';
 import { editing } from '../editor/editing.svelte';
-import { addPlaylist, openInEditor } from '#present/playlists/own-talk';
+import { addPlaylist } from '#present/playlists/own-talk';
+import { openInEditor } from '../editor/start-editing';
 import type { Input } from '../../ui/file-opener';
 import { picturesAmong, withDroppedPictures } from './dropped-pictures';
 
@@ -35,7 +36,7 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
         name,
         keep: true,
       });
-      // The editor shows each problem at its step, but the author of a document corrects its lines.
+      // A JSON file is corrected in the editor, and a document in its author's own file.
       const hasLines = isMarkdown(text, name);
       if (problems.length > 0 && !hasLines) editing.open(id);
       runs.openScenario(id);
