@@ -136,6 +136,12 @@ test('neither a link nor a JSON file has the comments of the text', async () => 
   }
 });
 
+test('a text without a title keeps that of its file', async () => {
+  const editor = await editorOf(browser()(), FAILOVER.replace('title: Mine', 'brokers: 3'));
+  await editor.type(`${editor.text}\nMore.`);
+  expect((await editor.lesson()).title).toBe('mine');
+});
+
 test('a lesson that another tab has deleted is stored again by the next key', async () => {
   const newTab = browser();
   const editor = await editorOf(newTab(), FAILOVER);

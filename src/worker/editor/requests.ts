@@ -95,8 +95,10 @@ export async function lessonInsertion(
   }
 }
 
-function reviewIn(context: RunContext, id: string, text: string): Promise<Review> {
-  return reviewOf(text, { id, scenarios: context.scenarios, play: (of) => trackOf(context, of) });
+async function reviewIn(context: RunContext, id: string, text: string): Promise<Review> {
+  const { scenarios } = context;
+  const { title } = await find(context, id);
+  return await reviewOf(text, { id, title, scenarios, play: (lesson) => trackOf(context, lesson) });
 }
 
 async function trackOf({ runs }: RunContext, lesson: Scenario): Promise<TrackHandle> {

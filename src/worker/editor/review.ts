@@ -9,10 +9,12 @@ import { capitalized, ended } from '#i18n/words';
 import { lessonStepsOf } from '#lessons/check';
 import type { Scenario } from '#lessons/scenario';
 import { asUserLesson } from '#lessons/user-lesson';
+import rejections from '#texts/rejections';
 import { lessonIn, placedProblems } from '../lessons/file-problems';
 import type { ScenarioFinder } from '../lessons/part-problems';
 import type { Mistake, Place } from '../protocol/lessons';
 import { checkVariations } from '../try-it/requests';
+import { Rejection } from '../validation/rejection';
 
 export interface Playable {
   readonly lesson: Scenario;
@@ -27,6 +29,8 @@ export type Review = { readonly mistakes: readonly Mistake[] } & (
 
 interface Surroundings {
   readonly id: string;
+  /** For a text that has no title. */
+  readonly title: string;
   readonly scenarios: ScenarioFinder;
   /** Rejects with InputError. */
   readonly play: (lesson: Scenario) => Promise<TrackHandle>;
@@ -34,11 +38,11 @@ interface Surroundings {
 
 export async function reviewOf(
   text: string,
-  { id, scenarios, play }: Surroundings,
+  { id, title, scenarios, play }: Surroundings,
 ): Promise<Review> {
   let file: LessonFile | undefined;
   try {
-    const document = readMarkdown({ text, name: null });
+    const document = readMarkdown({ text, name: `${title}.md` });
     file = markdownFile(document);
     const track = await play(asUserLesson(file.lesson, id));
     const lesson = asUserLesson(lessonIn(file, track), id);
@@ -50,6 +54,11 @@ export async function reviewOf(
     ].map(({ line, sentence }) => ({ line: line ?? 1, sentence, isError: false }));
     return { lesson, track, places: placesOf(document, track), mistakes };
   } catch (error) {
+    // The user can cancel a long replay, after which the text is stored all the same.
+    if (error instanceof Rejection) {
+      const sentence = ended(capitalized(error.describe(rejections()).reason));
+      return { lesson: null, places: null, mistakes: [{ line: 1, sentence, isError: true }] };
+    }
     if (!(error instanceof InputError)) throw error;
     const first =
       file?.locate(error) ??

@@ -4,10 +4,11 @@ import type { RunContext } from '../../run/context';
 import type { LessonEditor } from './editor.svelte';
 import { loadPicture } from './picture-file';
 
-/** None if there is any other file, because a document is dropped together with its own pictures. */
+/** None if there is any other file, because a document is dropped together with its own pictures. A word processor copies text with a picture of it. */
 export function picturesIn(data: DataTransfer | null): readonly File[] {
   const files = [...(data?.files ?? [])];
-  return files.every(({ type }) => type.startsWith('image/')) ? files : [];
+  const isText = ['text/plain', 'text/html'].every((type) => data?.types.includes(type));
+  return !isText && files.every(({ type }) => type.startsWith('image/')) ? files : [];
 }
 
 /** Each picture gets a short name in the cursor's step, and its data goes to the end of the text. */
