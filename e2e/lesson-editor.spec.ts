@@ -32,12 +32,15 @@ test('the stage and the buttons write a lesson, which a student plays @rest', as
     await editor.saved();
   };
   await onStage('Send', 'wait until acknowledgement');
+  await page.keyboard.type('The producer sends.');
+  await expect(simulator.captionText).toContainText('The producer sends.');
   await editor.add('Add: Step');
   await editor.type('The leader crashes');
   await onStage('Crash broker 1', 'wait until election');
   await expect(simulator.drawn('head 2')).toContainText('Leader');
 
   await test.step('Undo covers the stage, also while the focus is there', async () => {
+    await simulator.timeline.focus();
     await page.keyboard.press('ControlOrMeta+z');
     await expect(editor.line('crash 1')).toBeHidden();
     await expect(simulator.drawn('head 1')).toContainText('Leader');
@@ -52,6 +55,20 @@ test('the stage and the buttons write a lesson, which a student plays @rest', as
   await expect(simulator.captionText).toContainText(CAPTION);
   await editor.add('More', /replay/, 'min.insync.replicas=3');
   await expect(page.getByTestId('compared')).toHaveCount(2);
+  await page.keyboard.type('Safer.');
+  await expect(simulator.captionText).toContainText('Safer.');
+  await test.step('words at the end of a note stay in it, and those after a block get a line', async () => {
+    await editor.add('More', /note/);
+    await page.keyboard.press('End');
+    await page.keyboard.type(' Secret.');
+    await editor.line('min.insync.replicas: 3').click();
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('End');
+    await page.keyboard.type('First.');
+    await expect(simulator.captionText).toContainText('First.');
+    await expect(simulator.caption).not.toContainText('Secret');
+    await expect(editor.line('Secret. -->')).toBeVisible();
+  });
   await editor.add('More', /another lesson/);
   await page.getByRole('dialog').getByRole('button', { name: 'Log truncation' }).click();
   await page.getByRole('button', { name: 'Add these steps' }).click();
@@ -60,6 +77,13 @@ test('the stage and the buttons write a lesson, which a student plays @rest', as
   await expect(editor.message).toHaveText('What you do on the stage is written at the cursor.');
   expect(await violationsInBothThemes(page)).toEqual([]);
 
+  await test.step('a presentation that ends at an included step returns to the document', async () => {
+    await page.getByRole('button', { name: 'Present', exact: true }).click();
+    await expect(audienceCaption(page)).toBeVisible();
+    await simulator.idle();
+    await page.keyboard.press('p');
+    await expect(editor.text).toBeVisible();
+  });
   const source = await editor.source();
   await page.reload();
   await editor.saved();

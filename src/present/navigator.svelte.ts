@@ -11,6 +11,7 @@ import { Inset } from '#cues/inset.svelte.ts';
 import { Movement } from '#cues/movement.svelte.ts';
 import { chosen } from '#i18n/texts';
 import { paragraph } from '#i18n/words';
+import { isOwnLessonId } from '#lessons/user-lesson';
 import t from '#texts/present';
 import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
 import { tryItOf } from '#worker/protocol/run-kind';
@@ -112,7 +113,14 @@ export class PresentationNavigator {
     });
   }
 
+  /** An included step is another lesson's, in which the author of a document would be lost. */
   end(): void {
+    const { cue, document } = this;
+    const { session } = this.context;
+    const scenarioId = document?.run?.scenarioId ?? '';
+    const isIncluded = cue !== undefined && 'run' in cue && cue.run.scenarioId !== scenarioId;
+    if (isIncluded && isOwnLessonId(scenarioId) && cue.run.runId === session.run?.runId)
+      void session.open({ type: 'openScenario', scenarioId, at: cue.label });
     this.inset.clear();
     this.presented.end();
   }

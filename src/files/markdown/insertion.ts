@@ -27,10 +27,11 @@ export function insertionOf(source: string, cursorLine: number, addition: Additi
   const { lines } = documentLines(source);
   const outline = outlineOf(lines, new Findings());
   const sections = labelled(outline).map(({ section }) => section);
-  const section =
-    addition.into === 'ending'
-      ? sections.at(-1)
-      : (sections.findLast(({ line }) => line <= cursorLine) ?? sections[0]);
+  const atCursor = sections.findLast(({ line }) => line <= cursorLine) ?? sections[0];
+  // The opening has no commands, so they go to a first step that is still empty.
+  const [opening, first] = sections;
+  const fillsFirst = addition.into === 'run' && atCursor === opening && first?.isEmpty === true;
+  const section = addition.into === 'ending' ? sections.at(-1) : fillsFirst ? first : atCursor;
   const textAt = (line: number) => lines.find((each) => each.line === line)?.text.trim() ?? '';
 
   function endOf(own: Section | undefined): number {

@@ -13,7 +13,7 @@ const QUIET: readonly Command['type'][] = ['read', 'configureProducer', 'configu
 const OF_WRITE: readonly AwaitedKind[] = ['acknowledgement', 'rejection'];
 /** Of events that come together, the first names the wait. */
 const OF_FAULT: readonly AwaitedKind[] = ['election', 'truncation', 'isrShrink', 'isrExpand'];
-/** A wait ends at its event, before the news has reached the brokers. */
+/** A wait ends at its event, before the news, or a record, has reached the other brokers. */
 const FOR_THE_NEWS: Command = { type: 'advanceClock', ms: 100 };
 const A_MOMENT: Command = { type: 'advanceClock', ms: 1_000 };
 
@@ -35,6 +35,6 @@ export function linesOfCommand(
     return event.type === 'RunEnded' && event.met ? { wait, atMs: tried.end.view.nowMs } : [];
   });
   const wait = minBy(met, ({ atMs }) => atMs)?.wait;
-  const waits = wait === undefined ? [A_MOMENT] : isWrite ? [wait] : [wait, FOR_THE_NEWS];
+  const waits = wait === undefined ? [A_MOMENT] : [wait, FOR_THE_NEWS];
   return [command, ...waits].map(writeCommand);
 }

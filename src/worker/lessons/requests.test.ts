@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { writeLesson } from '#files/lesson-format';
 import { linkCode } from '#files/link-code';
+import { slugOf } from '#files/markdown/heading';
 import { readAs } from '#files/read-file';
 import template from '#content/testing/template.md';
 import { MemoryKeyValue } from '../storage/memory-key-value';
@@ -49,7 +50,7 @@ test('a branch becomes a lesson that keeps the captions of the shared steps', as
   const lesson = readAs('lesson', await tab.ask({ type: 'exportLesson', id }));
   expect(lesson.steps[0]).toEqual(template.steps[0]);
   expect(lesson.steps.slice(1)).toMatchObject([
-    { command: TWO_RECORDS, beat: { name: expect.any(String) } },
+    { command: TWO_RECORDS, beat: { label: slugOf(lesson.steps[1]?.beat?.name ?? '') } },
   ]);
   expect((await tab.ask({ type: 'loadLesson', id })).mistakes).toEqual([]);
 });
@@ -201,8 +202,8 @@ test('a solution that does not reach its goal is reported', async () => {
     [/^from: .*/m, 'from: fetch'],
   ] as const) {
     const { mistakes } = await edit(tab, id, /[^]*/, solved.replace(old, typed));
-    expect(mistakes).toMatchObject([
-      { sentence: expect.stringContaining('does not reach the goal') },
+    expect(mistakes.map(({ sentence }) => sentence.includes('does not reach the goal'))).toEqual([
+      true,
     ]);
   }
 });

@@ -100,7 +100,14 @@ async function lessonOfRun(
 
 /** Adds a document with a cluster and one step without commands to Learn. */
 export async function newLesson(context: RunContext): Promise<LessonId> {
-  const head = ['---', `title: ${t().newTitle}`, 'brokers: 3', 'min.insync.replicas: 2', '---'];
+  const head = [
+    '---',
+    `title: ${t().newTitle}`,
+    'brokers: 3',
+    'min.insync.replicas: 2',
+    'replica.lag.time.max.ms: 10s',
+    '---',
+  ];
   const source = [...head, '', t().newOpening, '', `## ${t().firstStep}`, ''].join('\n');
   const { lesson } = await readLessonFile({ text: source, name: 'new.md' });
   return await addToMyLessons(context, lesson, source);

@@ -54,7 +54,9 @@
 
   async function close(): Promise<void> {
     await draft.save();
-    notify(draft.status === 'notStored' ? t().notStoredAdvice : t().savedInMyLessons, {
+    const error = draft.saved.mistakes.find(({ isError }) => isError);
+    const saved = error === undefined ? t().savedInMyLessons : t().closedWithError(error.line);
+    notify(draft.status === 'notStored' ? t().notStoredAdvice : saved, {
       label: t().download,
       run: download,
     });

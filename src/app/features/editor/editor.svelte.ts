@@ -20,6 +20,7 @@ import { editing } from './editing.svelte';
 import { cursorLine } from './text/line-kinds';
 import { setMistakes } from './text/mistakes';
 import { textState } from './text/state';
+import { belowBlock } from './text/typing';
 
 /** Marks a move of the cursor that follows the playhead, which must not move the playhead in turn. */
 const followsPlayhead = Annotation.define<true>();
@@ -148,6 +149,8 @@ export class LessonEditor {
   private readonly addCommand = async (command: Command): Promise<void> => {
     if (this.shown === 'try') this.context.notify(t().notInTryIt);
     else {
+      // On the stage, the letters of a caption would be shortcuts.
+      this.focus();
       const text = await this.write(() => ({ command, at: Number(this.shown) }));
       this.news = t().wrote(series(text.split('\n').filter((line) => /^[^`]/.test(line))));
     }
@@ -188,7 +191,7 @@ export class LessonEditor {
           const start = placeholder === undefined ? -1 : text.indexOf(placeholder);
           const ending =
             definition === undefined ? [] : { from: doc.length, insert: `\n${definition}\n` };
-          this.view?.dispatch({
+          const insertion: TransactionSpec = {
             changes: [{ from, insert: text }, ending],
             selection:
               start < 0
@@ -196,7 +199,9 @@ export class LessonEditor {
                 : { anchor: from + start, head: from + start + (placeholder?.length ?? 0) },
             annotations: isolateHistory.of('full'),
             scrollIntoView: true,
-          });
+          };
+          const below = start < 0 ? belowBlock(this.state.update(insertion).state) : {};
+          this.view?.dispatch(insertion, { ...below, sequential: true });
           break;
         }
         await this.draft.save();

@@ -14,7 +14,7 @@
 
   /** A lesson or a scenario as its author wrote it, up to its takeaway. */
   const { run, inspector, ending, exercise }: ScreenProps<'scenario'> = $props();
-  const { session, prompts } = getRunContext();
+  const { session, prompts, commands } = getRunContext();
   const { dialogs } = getUiContext();
   const isAtTakeaway = $derived(ending.part === 'takeaway');
   /** The notice of a loss would compete with the request for the next command. */
@@ -47,7 +47,9 @@
   entry={isAtTakeaway ? { look: ENTRY_LOOKS.takeaway, body: takeaway } : undefined}
   links={ending.links}
   takesCommands={exercise.task !== null}
-  alerts={prompts.isCovered ? 'none' : stillInvites ? 'invariants' : 'all'}
+  alerts={
+    prompts.isCovered || commands.insert !== null ? 'none' : stillInvites ? 'invariants' : 'all'
+  }
 >
   {#snippet head()}<LessonHead {run} />{/snippet}
   {#snippet request()}

@@ -2,7 +2,8 @@
 import { StateField, type EditorState, type Text } from '@codemirror/state';
 
 interface LineKind {
-  readonly is: 'text' | 'heading' | 'note' | 'fence' | 'inBlock';
+  /** A block begins with a `fence`, and has an `end`. */
+  readonly is: 'text' | 'heading' | 'note' | 'fence' | 'end' | 'inBlock';
   /** For a line in a block: the name after its fence, or `settings` for the front matter. */
   readonly block?: string;
 }
@@ -17,11 +18,12 @@ function kindsOf(doc: Text): readonly LineKind[] {
       const { fence, block } = open;
       if (!text.trim().startsWith(fence) || /\w/.test(text)) return { is: 'inBlock', block };
       open = null;
-      return { is: 'fence' };
+      return { is: 'end' };
     }
     if (isInNote || text.startsWith('<!--')) {
       isInNote = !text.includes('-->');
-      return { is: 'note' };
+      // Words after the end of a note are for the audience.
+      return { is: /-->.*\S/.test(text) ? 'text' : 'note' };
     }
     const [, fence, block = ''] =
       at === 0 && text.trim() === '---' ? ['', '---', 'settings'] : (FENCE.exec(text) ?? []);

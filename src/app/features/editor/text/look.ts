@@ -64,12 +64,12 @@ const theme = EditorView.theme({
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '34px', paddingRight: '6px' },
   '.inStep': { background: 'var(--accent-bg)' },
   '.heading': { fontWeight: '700' },
-  '.fence, .inBlock': {
+  '.fence, .end, .inBlock': {
     fontFamily: 'var(--mono)',
     fontSize: 'var(--text-s)',
     lineHeight: 'calc(1.5 * var(--text-m))',
   },
-  '.fence, .note': { color: 'var(--ink2)' },
+  '.fence, .end, .note': { color: 'var(--ink2)' },
   '.inBlock': { color: 'var(--accent)' },
   '.note': { fontStyle: 'italic' },
   '.data': { padding: '1px 8px', borderRadius: '1em', background: 'var(--well)' },

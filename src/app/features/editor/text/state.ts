@@ -9,6 +9,7 @@ import { completionOf } from './completion';
 import { lineKinds } from './line-kinds';
 import { look } from './look';
 import { mistakes } from './mistakes';
+import { typing } from './typing';
 
 /** A document's text with its undo history. Tab is not bound, so that it leaves the text. */
 export function textState(doc: string, vocabulary: Vocabulary, listeners: Extension): EditorState {
@@ -16,6 +17,7 @@ export function textState(doc: string, vocabulary: Vocabulary, listeners: Extens
     doc,
     extensions: [
       history(),
+      typing,
       keymap.of([...standardKeymap, ...historyKeymap]),
       autocompletion({ override: [completionOf(vocabulary)], icons: false }),
       lineNumbers(),

@@ -1,0 +1,54 @@
+/** Keeps typed words where their author means them, who may not know what the marks around them do. */
+import type { EditorState, Extension, TransactionSpec } from '@codemirror/state';
+import { EditorView, keymap } from '@codemirror/view';
+import { cursorLine, lineKinds } from './line-kinds';
+
+const NOTE_END = / ?-->$/;
+
+/** Words at the end of a block begin the next line, and words at the end of a note go into the note. */
+const afterEnds = EditorView.inputHandler.of((view, from, to, text) => {
+  const line = view.state.doc.lineAt(from);
+  if (from !== to || from !== line.to || view.composing || /^[`~-]/.test(text)) return false;
+  const { is } = view.state.field(lineKinds)[line.number - 1] ?? {};
+  const inNote = is === 'note' ? (NOTE_END.exec(line.text)?.[0].length ?? 0) : 0;
+  if (is !== 'end' && inNote === 0) return false;
+  const insert = is === 'end' ? `\n${text}` : text;
+  view.dispatch({
+    changes: { from: from - inNote, insert },
+    selection: { anchor: from - inNote + insert.length },
+    userEvent: 'input.type',
+    scrollIntoView: true,
+  });
+  return true;
+});
+
+/** Enter after an item of a list begins the next, and after an empty one ends the list. */
+function continueList(view: EditorView): boolean {
+  const { doc, selection } = view.state;
+  const { head, empty } = selection.main;
+  const line = doc.lineAt(head);
+  const [marker] = /^ *- /.exec(line.text) ?? [];
+  if (marker === undefined || !empty || head !== line.to) return false;
+  const edit: TransactionSpec =
+    line.text === marker
+      ? { changes: { from: line.from, to: line.to } }
+      : view.state.replaceSelection(`\n${marker}`);
+  view.dispatch({ ...edit, userEvent: 'input', scrollIntoView: true });
+  return true;
+}
+
+export const typing: Extension = [afterEnds, keymap.of([{ key: 'Enter', run: continueList }])];
+
+/** If the cursor is at the end of a block, this moves it to an empty line below, where a caption can be typed. */
+export function belowBlock(state: EditorState): TransactionSpec {
+  const kinds = state.field(lineKinds);
+  const number = cursorLine(state);
+  const last = [number, number + 1].find((each) => kinds[each - 1]?.is === 'end');
+  if (last === undefined) return {};
+  const { to } = state.doc.line(last);
+  const hasRoom = last < state.doc.lines && state.doc.line(last + 1).text === '';
+  return {
+    ...(!hasRoom && { changes: { from: to, insert: '\n' } }),
+    selection: { anchor: to + 1 },
+  };
+}
