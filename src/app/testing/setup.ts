@@ -15,6 +15,11 @@ const SIZE = { width: 1280, height: 520 };
 // happy-dom has `null` here. Without locks, the page acts as the only tab.
 Object.defineProperty(navigator, 'locks', { value: undefined });
 
+// happy-dom reports a change of the selection in the middle of CodeMirror's own update, which no browser does.
+document.addEventListener('selectionchange', (event) => {
+  event.stopImmediatePropagation();
+});
+
 configure({
   asyncUtilTimeout: WAIT_MS,
   // No style sheet is loaded, so asking whether an element is visible would only cost time.
