@@ -55,7 +55,8 @@ test('any kind of file opens by drop, paste and either picker @rest', async ({ s
   );
   const file = { mimeType: 'application/json', name: 'picked.json' };
   await page.getByLabel('Open a file').setInputFiles({ ...file, buffer: Buffer.from(PLAYLIST) });
-  await page.getByRole('link', { name: 'All talks' }).click();
+  await expect(page.getByTestId('editor').getByRole('heading')).toHaveText('Monday’s talk');
+  await simulator.open('#/playlists');
   await expect(page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
   await page.getByLabel('Open a talk file').setInputFiles({ ...file, buffer: run });
   await expect(simulator.title).toContainText('picked');
