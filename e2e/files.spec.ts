@@ -57,7 +57,7 @@ test('any kind of file opens by drop, paste and either picker @rest', async ({ s
   await page.getByLabel('Open a file').setInputFiles({ ...file, buffer: Buffer.from(PLAYLIST) });
   await expect(page.getByTestId('editor').getByRole('heading')).toHaveText('Monday’s talk');
   await simulator.open('#/playlists');
-  await expect(page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
+  await expect(page.getByTestId('my-lessons')).toContainText('Monday’s talk');
   await page.getByLabel('Open a talk file').setInputFiles({ ...file, buffer: run });
   await expect(simulator.title).toContainText('picked');
 
