@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from './base-test';
 import { audienceCaption, preventFirefoxFullscreen } from './presentation';
 
 const DESIGN = '#design-3-1-stored-2-clean-controller-epochs-on-cut-off-leader';

@@ -86,8 +86,10 @@ test('the playhead is dragged', async ({ simulator, page }) => {
     await dragTo(900);
     await page.mouse.up();
     await expect(spoken).toContainText(`Frame ${await simulator.frame()}. `);
-    // The sentence shown during the drag belonged to that frame.
-    await page.mouse.click(250, y + 20);
+    // The sentence shown during the drag belonged to that frame. A click there would snap to the nearest mark.
+    await page.mouse.down();
+    await page.mouse.move(250, y + 20);
+    await page.mouse.up();
     await expect(spoken).toContainText(held);
   });
 });

@@ -1,4 +1,5 @@
-import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { test as base } from './base-test';
 import { TAB_OF } from '#app/testing/folded-panels';
 import { goTo } from './history';
 import { INSECURE_HOST } from './insecure-host';
