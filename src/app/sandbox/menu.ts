@@ -1,11 +1,12 @@
 import type { ProducerClientView } from '#sim/core/clients-view';
-import type { Command, CommandType } from '#sim/core/command';
+import type { Command } from '#sim/core/command';
 import type { BrokerId, EndPoint, NodeId } from '#base/ids';
 import type { Selection } from '#sim/core/model';
 import { brokerOf, type ClusterView, type MessageView, type LogEnd } from '#sim/core/view';
 import { lacksQuorum, type ZoneView } from '#sim/core/zone-view';
 import { messageNamed, nodeNamed } from '#base/i18n/words';
 import { nextRecordValue } from '#sim/models/common/commands';
+import { ALL_COMMANDS } from '#sim/models/index';
 import type { WholeCluster } from '#analysis/reports/index';
 import { diskMenus } from './disk-menu';
 import { commandItem, itemsIn, formItem, submenu, type MenuItem } from './menu-item';
@@ -57,16 +58,6 @@ export function menuOf(
   }
 }
 
-/** Commands whose items are worded and enabled by the state of one partition. */
-const OF_ONE_PARTITION: ReadonlySet<CommandType> = new Set([
-  'produce',
-  'read',
-  'listOffsets',
-  'reassign',
-  'cancelReassignment',
-  'failFetcherPartition',
-]);
-
 /** The items for the cluster view, where those about one partition ask for it to be opened. */
 export function inClusterView(items: readonly MenuItem[]): readonly MenuItem[] {
   return items.map((item): MenuItem => {
@@ -76,7 +67,8 @@ export function inClusterView(items: readonly MenuItem[]): readonly MenuItem[] {
     if (action.kind === 'call') return item;
     const type = action.kind === 'form' ? action.type : action.command.type;
     // How many records a crash keeps is an offset in one log.
-    const isOfOne = OF_ONE_PARTITION.has(type) || (type === 'crash' && action.kind === 'form');
+    const isOfOne =
+      ALL_COMMANDS.get(type)?.scope === 'partition' || (type === 'crash' && action.kind === 'form');
     return isOfOne ? { ...item, unavailable: t().needsPartition } : item;
   });
 }

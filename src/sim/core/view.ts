@@ -411,11 +411,12 @@ export function isUp(state: BrokerView['state'] | undefined): boolean {
 
 /** One direction of a link; undefined while it is healthy. */
 export function linkOf(
-  { links }: ClusterView<unknown>,
+  { links }: { readonly links: readonly LinkView[] },
   from: EndPoint,
   to: EndPoint,
 ): LinkView | undefined {
-  return links.find((link) => link.from === from && link.to === to);
+  for (const link of links) if (link.from === from && link.to === to) return link;
+  return undefined;
 }
 
 /** The registered leader, if that broker knows that it leads in the current leader epoch; otherwise null. */

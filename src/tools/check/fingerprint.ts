@@ -2,13 +2,13 @@
 // the ISR and ELR, every process's view of them, the messages in flight and their order, and the producer's records.
 // It leaves out clock readings, counters and background traffic, and keeps only the order of epochs.
 
+import { linkOf } from '#sim/core/view';
 import type { Ms } from '#base/ids';
 import { batchesAbove, type Batch } from '#sim/core/log';
 import { itemsOf } from '#sim/core/summary-list';
 import { registrationOf } from '#sim/models/kafka/metadata-image';
 import type { Message } from '#sim/models/kafka/protocol';
 import {
-  linkOf,
   brokerState,
   isAlive,
   replicaState,

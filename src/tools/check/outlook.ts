@@ -6,11 +6,11 @@
 // because their metadata delays and their rank in elections differ. reductions.test.ts compares the verdicts with
 // those of the plain search.
 
+import { linkOf } from '#sim/core/view';
 import { itemsOf } from '#sim/core/summary-list';
 import { registrationOf } from '#sim/models/kafka/metadata-image';
 import type { Message } from '#sim/models/kafka/protocol';
 import {
-  linkOf,
   isAlive,
   replicasOf,
   replicaState,

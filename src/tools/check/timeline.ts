@@ -1,9 +1,9 @@
 // Runs a cluster from one point to the next, until it has settled.
 
+import { linkOf } from '#sim/core/view';
 import type { Ms } from '#base/ids';
 import { registrationOf } from '#sim/models/kafka/metadata-image';
 import {
-  linkOf,
   brokerState,
   isAlive,
   replicaState,

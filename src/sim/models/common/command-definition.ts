@@ -12,6 +12,11 @@ export type CommandSchema = v.GenericSchema<unknown, { readonly type: string }> 
 /** Everything about a command except its effect. Its type, its validation and its form derive from `schema`. */
 export interface CommandDefinition<Schema extends CommandSchema = CommandSchema> {
   readonly schema: Schema;
+  /**
+   * What it acts on, if that is less than the cluster. With `partition` or `topic`, it runs in the one that it names, or
+   * else in the first. With `partitions`, it may name one, and its handler decides what naming none means.
+   */
+  readonly scope?: 'partition' | 'topic' | 'partitions';
   /** A short name, for buttons and lists. */
   name(): string;
   /** What the command asks for, as an imperative sentence. */

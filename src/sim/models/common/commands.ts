@@ -30,6 +30,7 @@ export const produce = defineCommand({
     timeoutMs: v.exactOptional(signed),
     ...recordEntries,
   }),
+  scope: 'partition',
   name: () => t().produceName,
   describe({ acks, values, leaderEpoch, producer, broker, timeoutMs }) {
     const records = values.length === 0 ? t().emptyBatch : quoted(values);
@@ -105,6 +106,7 @@ export const read = defineCommand({
     lastFetchedEpoch: v.exactOptional(signed),
     ...partitionEntries,
   }),
+  scope: 'partition',
   name: () => t().readName,
   describe({ offset, max, broker, leaderEpoch, lastFetchedEpoch }) {
     const fields = [

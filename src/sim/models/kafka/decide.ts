@@ -1,13 +1,13 @@
 // Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import { dispatch, type Command, type CommandHandlers } from '#sim/core/command';
+import { dispatch, type CommandHandlers } from '#sim/core/command';
 import { because } from '#sim/core/why';
 import { phrasesOf } from '#base/i18n/phrases';
 import { APPLICATION_HANDLERS } from './clients/commands';
 import { missingBefore } from './clients/network/order';
 import { runClients } from './clients/run';
-import type { KafkaCommand } from './commands';
+import { definitionOf, type KafkaCommand } from './commands';
 import kafkaRejections from '#texts/kafka-rejections';
 import { arrive, isPaused, passTime } from './rules/clock';
 import {
@@ -182,26 +182,15 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
   },
 };
 
-/** The commands that run with their target in scope. */
-const OF_PARTITION: ReadonlySet<Command['type']> = new Set([
-  'produce',
-  'read',
-  'listOffsets',
-  'offsetForLeaderEpoch',
-  'alterConfig',
-  'reassign',
-  'cancelReassignment',
-  'deleteRecords',
-  'failFetcherPartition',
-]);
-
 export function decide(sim: Sim, command: TargetedCommand): void {
   const dependsOnClient = command.type === 'send' || command.type === 'configureConsumer';
   if (!dependsOnClient && !hasKnownTarget(sim, command)) return;
   const run = (): boolean => dispatch(HANDLERS, sim, command);
-  const isHandled = OF_PARTITION.has(command.type)
-    ? sim.inPartition(targetPartition(sim, command), run)
-    : run();
+  const scope = definitionOf(command)?.scope;
+  const isHandled =
+    scope === 'partition' || scope === 'topic'
+      ? sim.inPartition(targetPartition(sim, command), run)
+      : run();
   if (!isHandled) notApplicable(sim, command.type, reasons.byItself);
   updateQuorum(sim);
   // The clock runs the clients itself, and may have stopped before their turn.

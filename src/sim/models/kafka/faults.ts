@@ -5,15 +5,10 @@ import type { FaultKind, FaultRules, PossibleFault } from '#sim/core/fault';
 import type { BrokerId, EndPoint, Ms, NodeId } from '#base/ids';
 import { type ClusterView } from '#sim/core/view';
 import type { ZoneView } from '#sim/core/zone-view';
-import { definitionsOf, type CommandDefinition } from '../common/command-definition';
-import { COMMAND_GROUPS } from './commands';
+import { definitionOf } from './commands';
 import { stallingDelayMs, type Disk } from './commands/log-dirs';
 import type { KafkaConfig } from './config-schema';
 import { settingsOf } from './defaults';
-
-const definitionOf = definitionsOf(
-  COMMAND_GROUPS.flatMap(({ commands }): readonly CommandDefinition[] => commands),
-);
 
 export const FAULT_RULES: FaultRules<KafkaConfig> = { faultOf, covers, partsOf };
 

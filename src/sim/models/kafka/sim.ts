@@ -7,7 +7,7 @@ import type { EventData } from '#sim/core/event';
 import type { BrokerId, EndPoint, Ms, NodeId, PartitionIndex, CommandNumber } from '#base/ids';
 import { losesMessages } from '#sim/core/link';
 import type { CommandContext } from '#sim/core/model';
-import type { BrokerMeters } from '#sim/core/view';
+import { linkOf, type BrokerMeters } from '#sim/core/view';
 import { because, type RuleId, type Why } from '#sim/core/why';
 import type { ClientsState } from './clients/state';
 import { gapsAfterLoss, orderedConnectionOf, streamOf } from './clients/network/order';
@@ -15,7 +15,6 @@ import { delayOf, leastDelayOf } from './rules/delays';
 import { messageView, sharedMessageView } from './message-view';
 import type { Content, Message, Part } from './protocol';
 import {
-  linkOf,
   brokerState,
   replicasOf,
   replicaState,

@@ -1,13 +1,5 @@
 import type { KafkaConfig, KafkaSettings } from './config-schema';
-import type {
-  BrokerId,
-  EndPoint,
-  LeaderEpoch,
-  Ms,
-  Offset,
-  PartitionIndex,
-  CommandNumber,
-} from '#base/ids';
+import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex, CommandNumber } from '#base/ids';
 import type { Batch, Log, ProducerStamp, RecordValue } from '#sim/core/log';
 import type { ControllerMeters, MetadataRecord } from '#sim/core/controller-view';
 import type { BrokerMeters, LinkView } from '#sim/core/view';
@@ -359,10 +351,4 @@ export function sorted(brokers: Iterable<BrokerId>): readonly BrokerId[] {
 /** Whether two ascending sets are the same. */
 export function sameSet(one: readonly BrokerId[], other: readonly BrokerId[]): boolean {
   return one.length === other.length && one.every((broker, index) => broker === other[index]);
-}
-
-/** The state of one direction of a link, or undefined if it has no fault. */
-export function linkOf(state: KafkaState, from: EndPoint, to: EndPoint): LinkView | undefined {
-  for (const link of state.links) if (link.from === from && link.to === to) return link;
-  return undefined;
 }

@@ -41,6 +41,7 @@ export const ADMIN_COMMANDS = [
         ['value'],
       ),
     ),
+    scope: 'topic',
     name: () => t().alterConfigName,
     describe: ({ name, value }) =>
       t().alterConfig(name, String(name === UNCLEAN_ELECTION ? value !== 0 : value)),
@@ -60,6 +61,7 @@ export const ADMIN_COMMANDS = [
       election: v.picklist(['preferred', 'unclean']),
       ...partitionEntries,
     }),
+    scope: 'partitions',
     name: () => t().electLeaderName,
     describe: ({ election }) => (election === 'preferred' ? t().electPreferred : t().electUnclean),
     form: (context) => ({
@@ -96,6 +98,7 @@ export const ADMIN_COMMANDS = [
       throttle: v.exactOptional(whole(1)),
       ...partitionEntries,
     }),
+    scope: 'partition',
     name: () => replicaCommands().reassignName,
     describe({ replicas, throttle }) {
       const target = `[${replicas.join(', ')}]`;
@@ -133,6 +136,7 @@ export const ADMIN_COMMANDS = [
   defineCommand({
     // Cancels a reassignment, and removes the partition's throttle.
     schema: v.strictObject({ type: v.literal('cancelReassignment'), ...partitionEntries }),
+    scope: 'partition',
     name: () => replicaCommands().cancelName,
     describe: () => replicaCommands().cancel,
     form: (context) => partitionInputs(context),
@@ -149,6 +153,7 @@ export const ADMIN_COMMANDS = [
       broker: v.exactOptional(brokerId),
       ...partitionEntries,
     }),
+    scope: 'partition',
     name: () => replicaCommands().deleteRecordsName,
     describe: ({ before }) =>
       before === -1 ? replicaCommands().deleteCommitted : replicaCommands().deleteRecords(before),

@@ -56,6 +56,7 @@ export const APPLICATION_COMMANDS = [
       value: v.exactOptional(recordValue),
       ...recordEntries,
     }),
+    scope: 'partitions',
     name: () => t().sendName,
     describe: ({ client, value }) =>
       value === undefined ? t().sendNext(client) : t().send(client, quoted([value])),
@@ -71,6 +72,7 @@ export const APPLICATION_COMMANDS = [
     // Creates the consumer or changes it. An absent field keeps its value. A consumer reads one partition, at first
     // partition 0, and loses its position when it is given another.
     schema: v.strictObject({ type: v.literal('configureConsumer'), ...consumerEntries }),
+    scope: 'partitions',
     name: () => t().configureConsumerName,
     describe: ({ client, config, polling }) =>
       t().configureConsumer(

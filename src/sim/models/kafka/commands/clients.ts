@@ -45,6 +45,7 @@ export const CLIENT_COMMANDS = [
       leaderEpoch: v.exactOptional(signed),
       ...partitionEntries,
     }),
+    scope: 'partition',
     name: () => t().listOffsetsName,
     describe: ({ broker, leaderEpoch }) => t().listOffsets(broker, inEpoch(leaderEpoch)),
     form: (context) => ({
@@ -63,6 +64,7 @@ export const CLIENT_COMMANDS = [
       currentLeaderEpoch: v.exactOptional(signed),
       ...partitionEntries,
     }),
+    scope: 'partition',
     name: () => t().offsetForLeaderEpochName,
     describe: ({ broker, leaderEpoch, currentLeaderEpoch }) =>
       t().offsetForLeaderEpoch(broker, leaderEpoch, inEpoch(currentLeaderEpoch)),

@@ -1,4 +1,8 @@
-import type { CommandsOf } from '../../common/command-definition';
+import {
+  definitionsOf,
+  type CommandDefinition,
+  type CommandsOf,
+} from '../../common/command-definition';
 import t from '#texts/kafka-commands';
 import clientCommands from '#texts/client-commands';
 import zoneCommands from '#texts/zone-commands';
@@ -23,5 +27,9 @@ export const COMMAND_GROUPS = [
   { title: () => t().disksGroup, commands: [...LOG_DIR_COMMANDS, ...DISK_COMMANDS] },
   { title: () => clientCommands().group, commands: APPLICATION_COMMANDS },
 ] as const;
+
+export const definitionOf = definitionsOf(
+  COMMAND_GROUPS.flatMap(({ commands }): readonly CommandDefinition[] => commands),
+);
 
 export type KafkaCommand = CommandsOf<(typeof COMMAND_GROUPS)[number]['commands'][number]>;

@@ -111,6 +111,7 @@ export const LOG_DIR_COMMANDS = [
       broker: brokerId,
       ...partitionEntries,
     }),
+    scope: 'partition',
     name: () => t().failFetcherPartitionName,
     describe: ({ broker }) => t().failFetcherPartition(broker),
     form: (context) => ({ ...brokerInput(context), ...partitionInputs(context) }),

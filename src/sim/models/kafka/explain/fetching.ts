@@ -1,10 +1,10 @@
+import { linkOf } from '#sim/core/view';
 import kafkaFollower from '#texts/kafka-follower';
 import t from '#texts/kafka-why';
 import type { BrokerId, Offset } from '#base/ids';
 import { isPaused } from '../rules/clock';
 import { registrationOf } from '../metadata-image';
 import {
-  linkOf,
   brokerState,
   replicaState,
   type BrokerState,

@@ -2,6 +2,7 @@
 // - ZN-2 Network partition of a zone (KIP-36)
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
+import { linkOf } from '#sim/core/view';
 import type { EndPoint } from '#base/ids';
 import type { Explanation, Fact } from '#sim/core/model';
 import { because } from '#sim/core/why';
@@ -9,7 +10,7 @@ import { milliseconds, nodeNamed } from '#base/i18n/words';
 import linkStates from '#texts/link-state';
 import t from '#texts/kafka-link';
 import zoneWhy from '#texts/zone-why';
-import { linkOf, type KafkaState } from '../state';
+import type { KafkaState } from '../state';
 import { messagesIn } from '../in-flight';
 import { isAmong, partitionedLinks } from '../zones/network';
 

@@ -8,6 +8,7 @@
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 // - PC-5 Source of client metadata (NetworkClient)
 
+import { linkOf } from '#sim/core/view';
 import { holdsMessages } from '#sim/core/link';
 import t from '#texts/kafka-facts';
 import { labelText } from '../narration/message-label';
@@ -27,7 +28,7 @@ import type { MetadataImage } from '../metadata-image';
 import targets from '#texts/targets';
 import type { PartitionIndex } from '#base/ids';
 import { missingBefore, whyWithheld } from '../clients/network/order';
-import { linkOf, type KafkaState } from '../state';
+import type { KafkaState } from '../state';
 import { fact, registrationFacts, shortRegistration, timeFact, word } from './facts';
 import { untilMs } from './words';
 import { findMessage } from '../in-flight';

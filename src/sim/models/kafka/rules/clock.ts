@@ -5,6 +5,7 @@
 // So that a run is repeatable, what is due in one millisecond has a fixed order: messages as they were sent, and then
 // timers by their rank (running-timers.ts).
 
+import { linkOf } from '#sim/core/view';
 import type { EndPoint, Ms } from '#base/ids';
 import { holdsMessages } from '#sim/core/link';
 import { itemsOf } from '#sim/core/summary-list';
@@ -15,7 +16,7 @@ import { deliver } from './deliver';
 import { rejectConnection, withholdMessage } from './links';
 import type { Message } from '../protocol';
 import type { Sim } from '../sim';
-import { linkOf, brokerState, isAlive, type KafkaState } from '../state';
+import { brokerState, isAlive, type KafkaState } from '../state';
 import { nextTimer } from './next-timer';
 import { loseOldestAbandoned } from './outage';
 import { timersOf, type Timer } from './running-timers';

@@ -3,14 +3,13 @@
 
 import type { CommandOf } from '#sim/core/command';
 import type { EndPoint, NodeId } from '#base/ids';
-import type { LinkView } from '#sim/core/view';
+import { linkOf, type LinkView } from '#sim/core/view';
 import { because } from '#sim/core/why';
 import { phrasesOf } from '#base/i18n/phrases';
 import kafkaRejections from '#texts/kafka-rejections';
 import type { Sim } from '../sim';
 import { linkFaultsOf, setLinkFaults } from '../zones/network';
 import { isKnown, notApplicable } from './command-guards';
-import { linkOf } from '../state';
 
 const reasons = phrasesOf(kafkaRejections);
 

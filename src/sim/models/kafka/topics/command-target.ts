@@ -1,22 +1,8 @@
 import type { Command } from '#sim/core/command';
 import { splitPartitionName } from '#sim/core/partition-name';
 import type { Target } from '../../common/target';
+import { definitionOf } from '../commands';
 import { isAboutPartition } from '../commands/awaited-events';
-
-/** The commands that always concern a partition. */
-const OF_PARTITION: ReadonlySet<Command['type']> = new Set([
-  'produce',
-  'read',
-  'listOffsets',
-  'offsetForLeaderEpoch',
-  'electLeader',
-  'reassign',
-  'cancelReassignment',
-  'deleteRecords',
-  'failFetcherPartition',
-  'send',
-  'configureConsumer',
-]);
 
 /** The timers that can be set and that a broker has for each partition. */
 const PARTITION_TIMERS: ReadonlySet<string> = new Set(['fetch', 'longPoll']);
@@ -28,7 +14,7 @@ const PARTITION_TIMERS: ReadonlySet<string> = new Set(['fetch', 'longPoll']);
 export function aimedAt<Aimed extends Command>(command: Aimed, partitionName: string): Aimed {
   const target = splitPartitionName(partitionName);
   if (target === null) return command;
-  if (command.type === 'alterConfig') return { topic: target.topic, ...command };
+  if (definitionOf(command)?.scope === 'topic') return { topic: target.topic, ...command };
   const { topic = target.topic, key }: Target & Pick<Command, 'type'> = command;
   if (!concernsPartition(command) || topic !== target.topic) return command;
   return { ...(key === undefined ? target : { topic }), ...command };
@@ -37,5 +23,5 @@ export function aimedAt<Aimed extends Command>(command: Aimed, partitionName: st
 function concernsPartition(command: Command): boolean {
   if (command.type === 'runUntil') return isAboutPartition(command.until.kind);
   if (command.type === 'setTimer') return PARTITION_TIMERS.has(command.timer);
-  return OF_PARTITION.has(command.type);
+  return definitionOf(command)?.scope !== undefined;
 }

@@ -5,12 +5,13 @@
 // Connecting takes no time, and fails at once if the broker is down, paused or behind a faulty link. A producer gets
 // its id without a request.
 
+import { linkOf } from '#sim/core/view';
 import type { BrokerId } from '#base/ids';
 import { mapped } from '../../copy-state';
 import { because, compare, type Why } from '#sim/core/why';
 import type { Content } from '../../protocol';
 import type { Sim } from '../../sim';
-import { linkOf, isAlive } from '../../state';
+import { isAlive } from '../../state';
 import type { Alarm } from '../alarm';
 import type { Client, Connection, OpenRequest } from '../state';
 import { clientOf, clientsOf, updateClient, updateClients } from '../store';

@@ -1,4 +1,5 @@
 /** The faults and delays that can be in the way of anything. Each function gives the first that it finds, or null. */
+import { linkOf } from '#sim/core/view';
 import type { BrokerId, EndPoint } from '#base/ids';
 import type { WhyNot } from '#sim/core/why-not';
 import { nodeNamed, roundedDuration } from '#base/i18n/words';
@@ -8,7 +9,6 @@ import { messagesIn } from '../../in-flight';
 import t from '#texts/kafka-why-not';
 import type { Message } from '../../protocol';
 import {
-  linkOf,
   brokerState,
   isAlive,
   replicaState,

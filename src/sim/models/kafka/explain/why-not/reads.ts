@@ -1,4 +1,5 @@
 /** Why a consumer does not get the records in the log. */
+import { linkOf } from '#sim/core/view';
 import type { Registration } from '#sim/core/controller-view';
 import type { WhyNot } from '#sim/core/why-not';
 import { nodeNamed } from '#base/i18n/words';
@@ -8,7 +9,7 @@ import type { Consumer } from '../../clients/state';
 import { knownLeader } from '../../clients/store';
 import kafkaWhyNot from '#texts/kafka-why-not';
 import t from '#texts/read-replica-why';
-import { linkOf, brokerState, replicaState, type KafkaState } from '../../state';
+import { brokerState, replicaState, type KafkaState } from '../../state';
 import { partitionOf } from '../../topics/scope';
 import { leadershipObstacle } from './leadership';
 import {
