@@ -1,3 +1,4 @@
+import { COURSE } from '#content/course/order';
 import { violations, violationsInBothThemes } from './axe';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
@@ -134,6 +135,18 @@ test('the view moves the playhead and shares the selection @rest', async ({ simu
     await expect(simulator.sentence).toContainText('broker 1');
   });
 });
+
+for (const id of COURSE)
+  test(`the marks of ${id} have their visible words in their names`, async ({
+    simulator,
+    page,
+  }) => {
+    await openSpaceTime(simulator, `kafka/${id}/0`);
+    for (const key of ['Home', 'End']) {
+      await simulator.press(key);
+      expect(await violations(page, { within: 'svg.space-time' }), key).toEqual([]);
+    }
+  });
 
 test('the view is accessible, and works on a phone', async ({ simulator, page }) => {
   await test.step('axe finds nothing, on a desktop or on a phone', async () => {

@@ -45,6 +45,14 @@
       />
     {/if}
   {/if}
+  {#if head.state !== null}
+    <text x={head.state.x} y={head.state.y} font-size={11 * k} fill="var(--ink2)">
+      {head.state.text}
+    </text>
+  {/if}
+{/snippet}
+
+{#snippet name(head: HeadMark)}
   {#if !(turned && head.disc !== null)}
     <text
       x={head.name.x}
@@ -57,16 +65,13 @@
       {head.name.text}
     </text>
   {/if}
-  {#if head.state !== null}
-    <text x={head.state.x} y={head.state.y} font-size={11 * k} fill="var(--ink2)">
-      {head.state.text}
-    </text>
-  {/if}
 {/snippet}
 
 {#each heads as head (head.node)}
   {const { node } = $derived(head)}
   {#if typeof node === 'number'}
+    <!-- The button's name already has the broker's number and state. -->
+    <g aria-hidden="true">{@render face(head)}</g>
     <Pick
       label={head.label}
       box={head.box}
@@ -83,9 +88,11 @@
         height={head.box.height}
         fill="transparent"
       />
-      {@render face(head)}
+      {@render name(head)}
     </Pick>
   {:else}
+    {@render name(head)}
+    {@render face(head)}
     {@render face(head)}
   {/if}
 {/each}

@@ -31,8 +31,10 @@
 
 {#each scene.flags as { frame, broker, highWatermark, box, stem } (frame)}
   {const later = $derived(frame > index)}
+  {const text = $derived(`HW ${highWatermark}`)}
   <Pick
     label={t().highWatermarkLeader(highWatermark, broker)}
+    shown={text}
     {box}
     reached={frame === index}
     selected={selection.kind === 'highWatermark' && frame === index}
@@ -67,7 +69,7 @@
         font-weight="700"
         fill="var({later ? '--accent' : '--on-accent'})"
       >
-        HW {highWatermark}
+        {text}
       </text>
     {/if}
   </Pick>
@@ -78,6 +80,7 @@
   {const later = $derived(frame > index)}
   <Pick
     label={chip.label}
+    shown={text}
     {box}
     reached={frame === index}
     selected={isRecord(broker, offset)}
@@ -127,6 +130,7 @@
   {const later = $derived(frame > index)}
   <Pick
     {label}
+    shown={text}
     {box}
     reached={frame === index}
     selected={false}

@@ -23,11 +23,10 @@
   {const isOpen = $derived(settledFrame === null || settledFrame > index)}
   {const isLost = $derived(turnFrames.findLastIndex((frame) => frame <= index) % 2 === 0)}
   {const later = $derived(sentFrame > index)}
+  {const result = $derived(isLost ? outcome?.lostText : outcome?.text)}
   <Pick
-    label={t().requestName(
-      title,
-      isOpen || outcome === null ? '' : isLost ? outcome.lostText : outcome.text,
-    )}
+    label={t().requestName(title, isOpen ? '' : (result ?? ''))}
+    shown={isOpen ? result : undefined}
     box={bar}
     reached={sentFrame === index || settledFrame === index}
     selected={selection.kind === 'request' && selection.request === request}
@@ -54,7 +53,8 @@
         stroke-width={6 * k}
         fill="var(--ink)"
       >
-        {name.text}
+        <!-- The space keeps the name and the result apart as text. -->
+        {`${name.text} `}
       </text>
     {/if}
     {#if outcome !== null}
@@ -67,7 +67,7 @@
         stroke-width={4 * k}
         fill="var(--{isOpen ? 'ink2' : isLost ? 'bad' : outcome.tone})"
       >
-        {isLost ? outcome.lostText : outcome.text}
+        {result}
       </text>
     {/if}
   </Pick>
