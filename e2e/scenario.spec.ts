@@ -87,6 +87,7 @@ test('the playhead is dragged', async ({ simulator, page }) => {
     await page.mouse.up();
     await expect(spoken).toContainText(`Frame ${await simulator.frame()}. `);
     // The sentence shown during the drag belonged to that frame. A click there would snap to the nearest mark.
+    await simulator.timeline.hover({ position: { x: 3, y: 20 } });
     await page.mouse.down();
     await page.mouse.move(250, y + 20);
     await page.mouse.up();
