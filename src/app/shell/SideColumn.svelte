@@ -2,6 +2,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import List from '@lucide/svelte/icons/list';
   import { untrack, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import common from '#texts/common';
   import debriefTexts from '#texts/debrief';
   import t from '#texts/shell';
@@ -73,6 +74,8 @@
   );
   const sharesPlace = $derived(compact.current || editing.lessonOf(run) !== null);
   const isFolded = $derived(sharesPlace && !inspector.isOpen);
+  /** The caption needs all of its room there, so alerts and requests follow it and scroll with it. */
+  const shortPhone = new MediaQuery('(width < 1024px) and (560px <= height < 730px)');
   const isStory = $derived(inspector.tab === 'story');
 
   // Another tab, or an open sheet, would hide what waits for the user.
@@ -94,6 +97,21 @@
   {#if debriefing.shown !== null && parts !== null}
     {#key debriefing.shown}<parts.DebriefPanel shown={debriefing.shown} />{/key}
   {/if}
+{/snippet}
+
+{#snippet notices()}
+  {#if isStory && alerts !== 'none'}
+    <HarmAlerts
+      showsLosses={alerts === 'all'}
+      onwhy={() => {
+        openFolds.add('invariants');
+        inspector.enter('why');
+      }}
+    />
+  {/if}
+  <div class="request" hidden={!isStory || isDebriefing || (compact.current && !isFolded)}>
+    {@render request?.()}
+  </div>
 {/snippet}
 
 <section
@@ -138,6 +156,7 @@
         }}
       />
     </div>
+    {#if shortPhone.current}{@render notices()}{/if}
     {#if !isStory && session.moment !== null}
       {const moment = $derived(session.moment)}
       <div class="flow">
@@ -150,24 +169,12 @@
     {/if}
   </div>
   <div class="foot">
-    {#if isStory}
-      {#if alerts !== 'none'}
-        <HarmAlerts
-          showsLosses={alerts === 'all'}
-          onwhy={() => {
-            openFolds.add('invariants');
-            inspector.enter('why');
-          }}
-        />
-      {/if}
-    {:else if entry === undefined && inspector.tab !== 'why'}
+    {#if !isStory && entry === undefined && inspector.tab !== 'why'}
       <p class="headline" data-testid="headline">
         {prompts.question?.ask ?? captionText(caption.text).headline}
       </p>
     {/if}
-    <div class="request" hidden={!isStory || isDebriefing || (compact.current && !isFolded)}>
-      {@render request?.()}
-    </div>
+    {#if !shortPhone.current}{@render notices()}{/if}
     {#if parts !== null && (takesCommands || isOwn(run) || context.commands.insert !== null)}
       <parts.Calls {run} />
     {/if}
@@ -229,7 +236,7 @@
     padding: 0 var(--side-padding) var(--side-gap);
   }
   .foot > :global(:is(:last-child, .calls)),
-  .foot > :global(:is([role='status'], .request):has(p, button)) {
+  :is(.foot, .panel) > :global(:is([role='status'], .request):has(p, button)) {
     margin-top: var(--space-2);
   }
   /* The story needs the room, so the calls are one line that scrolls. The padding is for a focus ring. */

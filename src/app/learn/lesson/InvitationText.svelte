@@ -29,11 +29,4 @@
     width: 22px;
     fill: var(--ink);
   }
-  /* A short phone needs this room for the caption. The control is on the stage, and a screen reader still gets the text. */
-  @media (width < 1024px) and (560px <= height < 730px) {
-    p {
-      position: absolute;
-      clip-path: inset(50%);
-    }
-  }
 </style>

@@ -49,6 +49,9 @@
     line-height: 24px;
   }
   .tap {
+    min-height: 0;
+    padding-bottom: 2px;
+    line-height: 1.2;
     color: var(--accent);
   }
   h1 {
