@@ -72,6 +72,9 @@ export default defineConfig({
           firefoxUserPrefs: {
             // As in headless Chromium, a scroll bar takes nothing from the width.
             'ui.useOverlayScrollbars': 1,
+            // Headless Firefox has no mouse, so no style for hovering would apply. 6 is a fine pointer that can hover.
+            'ui.primaryPointerCapabilities': 6,
+            'ui.allPointerCapabilities': 6,
             // Playwright never notices a page that returns from the back/forward cache. WebKit's tests cover that.
             'browser.sessionhistory.max_total_viewers': 0,
             // Playwright turns this off, which would let one file read another as no user's browser does.
