@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { FIGURES } from '#content/essay/figures';
 import { violationsInBothThemes } from './axe';
+import { setAnimation } from './motion';
 import { expect, test } from './simulator-page';
 
 const ESSAY = './learn/invent/';
@@ -19,7 +20,7 @@ async function liveFigure(page: Page, name: string) {
 test('the reader chooses before being told, and can play and scrub a wrong answer @rest', async ({
   page,
 }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await setAnimation(page, true);
   await page.goto(ESSAY);
   const figure = await liveFigure(page, 'saved');
   const [line, answer] = [figure.getByTestId('story-line'), page.locator('#figure-saved + p')];

@@ -7,7 +7,7 @@ test('the high watermark is dragged to a guess, which stays beside the answer @r
   simulator,
   page,
 }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await simulator.enableAnimation();
   await simulator.open('#/kafka/how-a-record-is-committed/17');
   const handle = await boxOf(page.getByTestId('guess-handle').locator('rect'));
   const record = await boxOf(simulator.drawn('record 0 0 1'));

@@ -195,7 +195,7 @@ test('a loop plays again and again while it is in view, until it is paused @rest
   simulator,
   page,
 }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await simulator.enableAnimation();
   await simulator.open('');
   const slider = page.getByTestId('loop').first().getByRole('slider');
   const position = async () => Number(await slider.inputValue());
