@@ -46,7 +46,7 @@ export function nothingTo(
 
 /** The Rejection for a change to a run that another tab writes. */
 export function lockedByAnotherTab(title: string): Rejection {
-  return new Rejection({ kind: 'reader', field: 'runId' }, (t) => ({
+  return new Rejection({ kind: 'reader', field: null }, (t) => ({
     reason: t.openElsewhere(title),
     advice: t.useOtherTab,
   }));

@@ -226,28 +226,6 @@ describe('a run that another tab writes meanwhile', () => {
   });
 });
 
-/** Web Locks of one process: enough of LockManager for one name at a time. */
-class FakeLocks {
-  private readonly held = new Map<string, Promise<unknown>>();
-
-  async request(
-    name: string,
-    options: { ifAvailable?: boolean; signal?: AbortSignal },
-    use: (lock: object | null) => unknown,
-  ): Promise<unknown> {
-    if (options.ifAvailable === true && this.held.has(name)) return await use(null);
-    while (this.held.has(name)) {
-      await this.held.get(name);
-      options.signal?.throwIfAborted();
-    }
-    const done = Promise.resolve(use({ name }));
-    this.held.set(name, done);
-    await done;
-    this.held.delete(name);
-    return undefined;
-  }
-}
-
 describe('tabs of a browser', () => {
   const channel = () => {
     const sent: unknown[] = [];
@@ -258,36 +236,46 @@ describe('tabs of a browser', () => {
       postMessage(message: unknown): void;
     };
   };
-  const tabsOf = (locks: FakeLocks, of = channel()): BrowserTabs =>
-    new BrowserTabs(locks as never, of as never);
+  const tabsOf = (of = channel()): BrowserTabs => new BrowserTabs(navigator.locks, of as never);
 
   test('the first lock writes, the next reads until the first is released', async () => {
-    const locks = new FakeLocks();
-    const [one, other] = [tabsOf(locks), tabsOf(locks)];
+    const [one, other] = [tabsOf(), tabsOf()];
     const first = await one.lock('r', () => undefined);
     let promotions = 0;
     const second = await other.lock('r', () => (promotions += 1));
     expect([first.role, second.role]).toEqual(['writer', 'reader']);
-    expect((await other.lock('s', () => undefined)).role).toBe('writer');
+    const unrelated = await other.lock('s', () => undefined);
+    expect(unrelated.role).toBe('writer');
     first.release();
     await expect.poll(() => promotions).toBe(1);
-    expect((await one.lock('r', () => undefined)).role).toBe('reader');
+    const third = await one.lock('r', () => undefined);
+    expect(third.role).toBe('reader');
+    for (const lock of [third, second, unrelated]) lock.release();
+  });
+
+  test('a tab that has just released a run does not take itself for another tab', async () => {
+    const tabs = tabsOf();
+    for (let count = 0; count < 3; count += 1) {
+      const lock = await tabs.lock('reopened', () => undefined);
+      lock.release();
+      expect(lock.role).toBe('writer');
+    }
   });
 
   test('a reader that leaves is not promoted', async () => {
-    const locks = new FakeLocks();
-    const first = await tabsOf(locks).lock('r', () => undefined);
+    const first = await tabsOf().lock('left', () => undefined);
     let promotions = 0;
-    const second = await tabsOf(locks).lock('r', () => (promotions += 1));
+    const second = await tabsOf().lock('left', () => (promotions += 1));
     second.release();
     first.release();
-    await new Promise((resolve) => setTimeout(resolve, 5));
+    // Waiting requests are granted in order, so the reader's would have come first.
+    await navigator.locks.request('isrscope-run-left', () => undefined);
     expect(promotions).toBe(0);
   });
 
   test('news that is not of this version is not heard', async () => {
     const of = channel();
-    const tabs = tabsOf(new FakeLocks(), of);
+    const tabs = tabsOf(of);
     const heard: TabMessage[] = [];
     tabs.listen((message) => heard.push(message));
     const message = { runId: 'r', steps: 1, frame: null };

@@ -50,6 +50,8 @@ export class OnlyTab implements TabCoordinator {
 export class BrowserTabs implements TabCoordinator {
   private readonly locks: LockManager;
   private readonly channel: BroadcastChannel;
+  /** The browser frees a lock some time after its release. Until then, this tab would take itself for another one. */
+  private released: Promise<unknown> = Promise.resolve();
 
   constructor(locks: LockManager, channel: BroadcastChannel) {
     this.locks = locks;
@@ -58,22 +60,27 @@ export class BrowserTabs implements TabCoordinator {
 
   async lock(runId: string, promoted: () => void): Promise<RunLock> {
     const name = ownName(`isrscope-run-${runId}`);
-    const { promise: held, resolve: release } = withResolvers();
-    if (await this.isFree(name, held)) return { role: 'writer', release };
+    await this.released;
+    const { promise: held, resolve: letGo } = withResolvers();
     const waiting = new AbortController();
-    this.locks
-      .request(name, { signal: waiting.signal }, () => {
-        promoted();
-        return held;
-      })
-      .catch(() => {
-        // The reader closed the run, and aborted this request, before it got the lock.
-      });
+    const attempt = this.takeIfFree(name, held);
+    const isWriter = await attempt.isTaken;
+    const ended = isWriter
+      ? attempt.ended
+      : this.locks
+          .request(name, { signal: waiting.signal }, () => {
+            promoted();
+            return held;
+          })
+          .catch(() => {
+            // The reader closed the run, and aborted this request, before it got the lock.
+          });
     return {
-      role: 'reader',
+      role: isWriter ? 'writer' : 'reader',
       release: () => {
         waiting.abort();
-        release();
+        letGo();
+        this.released = this.released.then(() => ended);
       },
     };
   }
@@ -89,10 +96,11 @@ export class BrowserTabs implements TabCoordinator {
     };
   }
 
-  /** Takes the lock if it is free, and holds it until `held` resolves. Resolves to false if another tab has the lock. */
-  private isFree(name: string, held: Promise<void>): Promise<boolean> {
-    return new Promise((resolve, reject) => {
-      this.locks
+  /** Takes the lock unless another tab has it, and holds it until `held` resolves. `ended` resolves once it is free again. */
+  private takeIfFree(name: string, held: Promise<void>) {
+    let ended: Promise<unknown> = Promise.resolve();
+    const isTaken = new Promise<boolean>((resolve, reject) => {
+      ended = this.locks
         .request(name, { ifAvailable: true }, (lock) => {
           resolve(lock !== null);
           return lock === null ? undefined : held;
@@ -103,6 +111,7 @@ export class BrowserTabs implements TabCoordinator {
           else reject(error instanceof Error ? error : new Error(String(error)));
         });
     });
+    return { isTaken, ended };
   }
 }
 
