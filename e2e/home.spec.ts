@@ -228,6 +228,7 @@ test('the home page, Learn and the table of contents lead to the essay', async (
     await page.goto(path);
     await page.getByRole('link', { name: /^Invent (Kafka’s replication|it yourself)/ }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Invent Kafka’s replication');
+    await page.waitForLoadState();
   }
 });
 

@@ -167,6 +167,7 @@ test('the cursor and the playhead follow each other, and a mistake keeps the run
   await simulator.more('Edit a copy');
   await editor.saved();
   await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.press('Delete');
   await editor.type('## Write\n```run\nproduce a\nwait 1s\n```\n## Crash\n```run\ncrash 1\n```\n');
   await expect(simulator.drawn('head 1')).toContainText('Crashed');
   await editor.line('wait 1s').click();
@@ -206,9 +207,9 @@ test('a pasted picture gets a short name, and two tabs keep both versions', asyn
     clipboardData.items.add(
       new File([await canvas.convertToBlob()], 'a.png', { type: 'image/png' }),
     );
-    text.dispatchEvent(
-      new ClipboardEvent('paste', { clipboardData, bubbles: true, composed: true }),
-    );
+    // Firefox ignores the `clipboardData` given to an event's constructor.
+    const event = new Event('paste', { bubbles: true, composed: true });
+    text.dispatchEvent(Object.defineProperty(event, 'clipboardData', { value: clipboardData }));
   });
   await expect(editor.line(/^\[picture-1\]: picture, \d+ kB$/)).toBeVisible();
   await editor.type('A black square');
@@ -353,7 +354,9 @@ test('a photo is made upright and small and loses its EXIF block, and a bad file
 test('a text that the browser cannot store is offered as a file, and the page asks before it is left', async ({
   simulator,
   page,
+  browserName,
 }) => {
+  test.skip(browserName === 'firefox', 'Playwright cannot run code in its workers');
   const editor = await newLesson(simulator);
   const mayLeave = () =>
     page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
