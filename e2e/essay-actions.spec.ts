@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './base-test';
+import { reduceMotionInFirefox } from './motion';
 import { audienceCaption, preventFirefoxFullscreen } from './presentation';
 
 const DESIGN = '#design-3-1-stored-2-clean-controller-epochs-on-cut-off-leader';
@@ -54,8 +55,12 @@ for (const { tag, folder, locale, ...words } of LANGUAGES) {
       await expect(page.locator('[name="design-acks"][value="1"]')).toBeChecked();
     });
 
-    test('a design becomes a talk that ends on the day’s outcome', async ({ page }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
+    test('a design becomes a talk that ends on the day’s outcome', async ({
+      page,
+      browserName,
+    }) => {
+      if (browserName === 'firefox') await reduceMotionInFirefox(page.context());
+      else await page.emulateMedia({ reducedMotion: 'reduce' });
       await openDesign(page, folder);
       const days = await figure(page).getByTestId('days').getByRole('button').allInnerTexts();
       await button(page, words.slide).click();

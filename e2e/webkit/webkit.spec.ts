@@ -29,7 +29,7 @@ const PAGES: Record<ContentRoute['page'], Visit> = {
   glossary: ['#/glossary', 'main dt'],
   transcript: ['#/transcript', byId('lines')],
   handout: ['#/handout', `main ${STAGE}`],
-  teach: ['#/teach', byId('my-lessons')],
+  teach: ['#/teach', `${byId('teach')} li`],
   'your-cluster': ['#/your-cluster', byId('your-cluster')],
   playlists: ['#/playlists/talk-15', byId('playlist-items')],
   rules: ['#/rules', 'main h4'],
