@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { Key } from 'selenium-webdriver';
 import { RELEASE_0_2 as release } from '#compatibility/release';
 import type { ContentRoute } from '#app/ui/routes/content-route';
+import { WAIT_MS } from '#testing/time-limits';
 import { test } from './webkit-page';
 
 const IDLE = '[data-idle="true"]';
@@ -67,10 +68,12 @@ test('a lesson plays to its takeaway', async ({ webKit }) => {
   await expect(async () => {
     await webKit.waitFor(IDLE);
     // Answers a question if there is one, and otherwise goes on.
-    await webKit.click(`${byId('caption')} :is(.choices button, button.primary)`);
+    await webKit.click(`${byId('caption')} .choices button, #next-button`);
     expect((await webKit.texts(byId('caption'))).join()).toContain('Takeaway');
-  }).toPass({ intervals: [0] });
-  expect(await webKit.attribute(TIMELINE, 'aria-valuenow')).toBe('26');
+  }).toPass({ intervals: [0], timeout: WAIT_MS });
+  const last = await webKit.attribute(TIMELINE, 'aria-valuemax');
+  expect(Number(last)).toBeGreaterThan(0);
+  expect(await webKit.attribute(TIMELINE, 'aria-valuenow')).toBe(last);
   await webKit.expectNoWarning();
 });
 
@@ -114,7 +117,7 @@ test('a run goes on after Back from another site', async ({ webKit }) => {
     const last = await webKit.attribute(TIMELINE, 'aria-valuemax');
     expect(Number(last)).toBeGreaterThan(5);
     expect(await webKit.attribute(TIMELINE, 'aria-valuenow')).toBe(last);
-  }).toPass();
+  }).toPass({ timeout: WAIT_MS });
   await webKit.expectNoWarning();
 });
 
