@@ -94,7 +94,7 @@ async function change(
 }
 
 function checkCanRunLive({ open, role }: ActiveRun): void {
-  if (role === 'reader') throw lockedByAnotherTab(open.run.title);
+  if (open.run.kind === 'own' && role === 'reader') throw lockedByAnotherTab(open.run.title);
   if (open.run.kind !== 'own' || undoneCount(open) > 0)
     throw nothingTo('cannotRunLive', 'branchFirst');
 }

@@ -284,8 +284,8 @@ export class RunLoader {
 
   /** Returns the open run if the user may undo and redo in it. Throws a Rejection unless it is a user's run that this tab writes. */
   private async editable({ open, role }: ActiveRun): Promise<OpenRun> {
-    if (role === 'reader') throw lockedByAnotherTab(this.repository.titleOf(open.run));
     if (open.run.kind !== 'own') throw nothingTo('nothingToTakeBack', 'scenarioNeverChanges');
+    if (role === 'reader') throw lockedByAnotherTab(open.run.title);
     if (await open.writer?.isOutdated()) throw changedByAnotherTab(open.run.title);
     return open;
   }

@@ -49,6 +49,13 @@ const lastChange = (tab: Tab) =>
   );
 
 describe('a second tab', () => {
+  test('gets the same response as the first to an undo in a scenario, which nobody edits', async () => {
+    const open = browser();
+    const [first, second] = [open(), open()];
+    for (const tab of [first, second]) await tab.ask({ type: 'openLast' });
+    expect(await second.fail({ type: 'undo' })).toEqual(await first.fail({ type: 'undo' }));
+  });
+
   test('is a reader of the same run and follows its commands and its playhead', async () => {
     const open = browser();
     const [first, second] = [open(), open()];
