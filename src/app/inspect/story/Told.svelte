@@ -35,4 +35,10 @@
   p:not(:empty) {
     margin-top: 0.4em;
   }
+  /* A short phone must fit five lines. */
+  @media (width < 700px) and (height < 730px) {
+    p {
+      line-height: 1.3;
+    }
+  }
 </style>
