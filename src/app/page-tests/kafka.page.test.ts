@@ -1,6 +1,6 @@
 import { fireEvent, within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
-import { expectNumbers } from '../testing/metrics';
+import { expectNumbers, metric } from '../testing/metrics';
 import {
   act,
   button,
@@ -109,11 +109,18 @@ test('a leader dies with a record that it alone had @full', async () => {
   await atStep('leader-crash', 'leads');
   await expectNumbers({ leader: 2, 'leader epoch': 1, 'high watermark': 1 });
   await atStep('leader-crash', 'HW moves');
-  await expectNumbers({ 'high watermark': 2, 'acknowledged and lost': 1 });
+  await expectNumbers({ 'high watermark': 2 });
+  // The count would give away the answer to a question.
+  expect(metric('acknowledged and lost')).toBe('');
   await atStep('leader-crash', 'truncated');
   await expectNumbers({ 'LEO of broker 1': 2, 'LEO of broker 2': 3 });
   await press('End');
-  await expectNumbers({ leader: 2, 'ISR size': 3, 'LEO of broker 1': 3 });
+  await expectNumbers({
+    leader: 2,
+    'ISR size': 3,
+    'LEO of broker 1': 3,
+    'acknowledged and lost': 1,
+  });
   await tab('Events');
   await expectText('events', '“a”, “b”, “d”');
 });
@@ -327,12 +334,12 @@ test('failing the larger of two zones by keyboard loses the quorum @full', async
   await pressOn(button('Change'), 'Enter');
   await pressOn(menuItem('No zones'), 'Enter');
   await pressOn(menuItem(/^2 zones, controllers on the brokers/), 'Enter');
-  await expectText('stage', '3 of 3 voters up');
+  await expectText('stage', /3 of 3 voters ?up/);
   await act('broker-3');
   await pressOn(menuItem(/^Zone east/), 'Enter');
   await pressOn(menuItem(/^Fail the whole zone/), 'Enter');
   await expectText('stage', 'No quorum');
-  await expectText('stage', '1 of 3 voters up');
+  await expectText('stage', 'Voters up and connected: 1 of 3');
   await expectText('fault-bar', 'Fail zone east');
   expect(within(await find('timeline-area')).queryByText(/^Crash broker/)).toBeNull();
 });

@@ -273,7 +273,6 @@ test('in a handout, decisions are questions, and their consequences are answers'
 
 test('a ready-made talk is presented in one click, and its copy can be edited @full', async () => {
   await open('#/teach');
-  await click(link('Choose a talk'));
   await click(button('Present the 5-minute talk'));
   await expect.poll(() => location.hash).toBe('#/kafka/talk-5/0');
   await expectText('slide', /^An overview of Kafka replication/);
