@@ -12,6 +12,7 @@ import {
   field,
   fill,
   link,
+  more,
   open,
   press,
   savedFile,
@@ -54,7 +55,7 @@ test('an episode opens its typical partition at its lines, and a what-if opens a
   await expectText('stop-result', /Without brokers 1 and 4.*acks=all 2.*Not safe/);
   await click(button('Watch it happen'));
   await expectText('reproduction-notice', /A sample\..*of your 6 partitions.*audit-\d\) rejects/);
-  await click(button('Present'));
+  await more('Present');
   await expectText('lead', 'A sample.');
   await press('Escape');
   await click(link(/Back to your logs/, 'reproduction-notice'));
