@@ -74,7 +74,7 @@
   );
   const sharesPlace = $derived(compact.current || editing.lessonOf(run) !== null);
   const isFolded = $derived(sharesPlace && !inspector.isOpen);
-  /** The caption needs all of its room there, so alerts and requests follow it and scroll with it. */
+  /** On a short phone the caption needs the whole panel, so alerts and requests scroll below the caption. */
   const shortPhone = new MediaQuery('(width < 1024px) and (560px <= height < 730px)');
   const isStory = $derived(inspector.tab === 'story');
 

@@ -50,7 +50,7 @@ export class OnlyTab implements TabCoordinator {
 export class BrowserTabs implements TabCoordinator {
   private readonly locks: LockManager;
   private readonly channel: BroadcastChannel;
-  /** The browser frees a lock some time after its release. Until then, this tab would take itself for another one. */
+  /** The browser frees a lock some time after its release. Until then, this tab would mistake its own lock for another tab's. */
   private released: Promise<unknown> = Promise.resolve();
 
   constructor(locks: LockManager, channel: BroadcastChannel) {

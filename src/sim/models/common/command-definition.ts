@@ -13,8 +13,8 @@ export type CommandSchema = v.GenericSchema<unknown, { readonly type: string }> 
 export interface CommandDefinition<Schema extends CommandSchema = CommandSchema> {
   readonly schema: Schema;
   /**
-   * What it acts on, if that is less than the cluster. With `partition` or `topic`, it runs in the one that it names, or
-   * else in the first. With `partitions`, it may name one, and its handler decides what naming none means.
+   * What the command acts on. With `partition` or `topic`, it acts on the one that it names, or else on the first.
+   * With `partitions`, the command's handler decides which partitions are meant if the command names none.
    */
   readonly scope?: 'partition' | 'topic' | 'partitions';
   /** A short name, for buttons and lists. */
