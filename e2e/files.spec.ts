@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { PLAYLIST, TYPED_RUN } from '#documents/files/testing/samples';
+import { paste } from './paste';
 import { expect, test } from './simulator-page';
 
 /** Dispatches a drag event that carries one file. */
@@ -16,19 +17,6 @@ async function drag(page: Page, type: string, name: string, content: Buffer) {
   );
 }
 
-/** Firefox ignores the `clipboardData` given to an event's constructor, so it is defined afterwards. */
-async function paste(page: Page, selector: string, text: string) {
-  await page
-    .locator(selector)
-    .first()
-    .evaluate((target, pasted) => {
-      const value = new DataTransfer();
-      value.setData('text/plain', pasted);
-      const event = new Event('paste', { bubbles: true });
-      target.dispatchEvent(Object.defineProperty(event, 'clipboardData', { value }));
-    }, text);
-}
-
 test('any kind of file opens by drop, paste and either picker @rest', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open('#/kafka/slow-follower');
@@ -40,17 +28,16 @@ test('any kind of file opens by drop, paste and either picker @rest', async ({ s
   await expect(hint).toBeHidden();
   await expect(simulator.title).toContainText('dropped');
 
-  await paste(page, 'body', TYPED_RUN.replace('"ms"', '"mss"'));
+  await paste(page.locator('body'), TYPED_RUN.replace('"ms"', '"mss"'));
   await expect(page.getByTestId('failure')).toContainText(
     /Cannot open the pasted text \(line 6, column 31\).*You may mean “ms”/,
   );
-  await paste(page, 'body', TYPED_RUN);
+  await paste(page.locator('body'), TYPED_RUN);
   await expect(simulator.title).toContainText('Untitled run');
 
   await simulator.openLearn();
   await paste(
-    page,
-    'input[type="search"]',
+    page.locator('input[type="search"]').first(),
     TYPED_RUN.replace('"config"', '"title": "Typed", "config"'),
   );
   await simulator.openWork();

@@ -3,6 +3,7 @@ import { COURSE } from '#content/course/order';
 import { violations, violationsInBothThemes } from './axe';
 import { BLANK_PAGE } from './blank-page';
 import { goBack, goForward } from './history';
+import { paste } from './paste';
 import { expectAtRest, watchScheduling } from './scheduling';
 import { expect, test } from './simulator-page';
 
@@ -268,13 +269,7 @@ test('the reference and the search’s notice lead to what isrscope leaves out, 
 test('a pasted link to a design opens the essay on this host', async ({ simulator, page }) => {
   const path = 'learn/invent/#design-3-1-stored-2-clean-controller-epochs-on-last-copy';
   await simulator.open('');
-  await page.evaluate((text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', text);
-    document.body.dispatchEvent(
-      Object.assign(new Event('paste', { bubbles: true }), { clipboardData }),
-    );
-  }, `<https://host.example/${path}>.`);
+  await paste(page.locator('body'), `<https://host.example/${path}>.`);
   await expect(page).toHaveURL(path);
   await expect(page.locator('figure[data-essay=""]')).toBeInViewport();
 });

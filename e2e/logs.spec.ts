@@ -4,6 +4,7 @@ import { tarOf, zipOf } from '#tools/logs/bytes/testing/archives';
 import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
 import { goBack } from './history';
+import { paste } from './paste';
 import { expect, test } from './simulator-page';
 
 const SAMPLES = 'src/tools/logs/samples';
@@ -64,12 +65,7 @@ test('describe output pasted on another page gets advice, and more can be added'
   page,
 }) => {
   await simulator.open('');
-  await page.evaluate((text) => {
-    const value = new DataTransfer();
-    value.setData('text/plain', text);
-    const event = new Event('paste', { bubbles: true });
-    document.body.dispatchEvent(Object.defineProperty(event, 'clipboardData', { value }));
-  }, sample('describe-zookeeper-no-leader'));
+  await paste(page.locator('body'), sample('describe-zookeeper-no-leader'));
   await expect(page.getByRole('heading', { level: 1 })).toContainText('offline');
   await page.getByRole('button', { name: /^Broker 1001/ }).click();
   await expect(page.getByTestId('stop-result')).toContainText('Not safe');
