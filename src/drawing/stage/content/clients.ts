@@ -5,6 +5,7 @@ import type { RecordValue } from '#sim/core/log';
 import { isMissing, storedValuesOf } from '#sim/core/produce-requests';
 import { brokerOf, type TrackedProduce } from '#sim/core/view';
 import { series } from '#base/i18n/words';
+import { zoneName } from '#base/i18n/zone-name';
 import t from '#texts/cards';
 import stage from '#texts/stage';
 import type { FrameData } from '#analysis/reports/index';
@@ -284,7 +285,7 @@ export function consumerCard(frame: FrameData): ListCard {
   const used = consumers.map(({ readReplica, leader }) => readReplica ?? leader);
   return {
     title: t().consumer,
-    subtitle: rack === undefined ? '' : t().zone(String(rack)),
+    subtitle: rack === undefined ? '' : t().zone(zoneName(rack)),
     lines: [...responseLines(frame), ...own].map((line, order) => ({ ...line, order })),
     wiredTo: brokersAmong(used.length > 0 ? used : [view.partition.leader]),
     isDown: false,

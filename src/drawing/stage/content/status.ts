@@ -5,7 +5,7 @@ import { lagsOf } from '#sim/core/timeouts';
 import { zoneOfBroker } from '#sim/core/zone-view';
 import type { Status } from '#sim/engine/rule/status';
 import { statusText } from '#sim/engine/rule/words';
-import { zoneName } from '#base/i18n/zone-name';
+import { shortZoneName } from '#base/i18n/zone-name';
 import t from '#texts/stage';
 import type { FrameData } from '#analysis/reports/index';
 import { isIntroduced } from './attention';
@@ -45,6 +45,7 @@ export function headOf(frame: FrameData, broker: Broker): Omit<Head, 'descriptio
   const { view, cluster } = frame;
   const { brokerId, state } = broker;
   const zone = zoneOfBroker(view, brokerId);
+  const zones = view.zones?.map(({ name }) => name) ?? [];
   const lag =
     cluster === undefined && isIntroduced(frame, 'lag') && view.partition.isr.includes(brokerId)
       ? lagsOf(view).find((each) => each.brokerId === brokerId)
@@ -67,7 +68,7 @@ export function headOf(frame: FrameData, broker: Broker): Omit<Head, 'descriptio
     broker: brokerId,
     status: (isMinor ? changeOf(frame, broker) : null) ?? { text: statusText(status), tone },
     state: isUnusable(broker) && cluster === undefined ? 'down' : STATES[state],
-    zone: zone === undefined ? null : zoneName(zone.name),
+    zone: zone === undefined ? null : shortZoneName(zone.name, zones),
     lag: share,
     selection: { kind: 'broker', broker: brokerId },
   };
