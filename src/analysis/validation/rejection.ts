@@ -33,6 +33,11 @@ export function notFound(what: 'scenario' | 'run', id: string): Rejection {
   }));
 }
 
+/** The Rejection for deleting a run that must stay. */
+export function notDeleted(why: 'openNow' | 'ofAScenario'): Rejection {
+  return new Rejection({ kind: 'input', field: null }, (t) => ({ reason: t[why], advice: '' }));
+}
+
 /** The Rejection for an undo or a redo without a command, or for live play on a run that cannot be continued. */
 export function nothingTo(
   what: 'nothingToTakeBack' | 'nothingToGiveAgain' | 'cannotRunLive',

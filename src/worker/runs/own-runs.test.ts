@@ -73,7 +73,7 @@ describe('runs of one’s own', () => {
     expect(await titles()).toEqual(['Second', 'First']);
     expect(await tab.fail({ type: 'deleteRun', runId: second.run.runId })).toMatchObject({
       kind: 'input',
-      field: 'runId',
+      reason: 'This run is open, so open another run before deleting it',
     });
     await tab.ask({ type: 'deleteRun', runId: first.run.runId });
     expect(await titles()).toEqual(['Second']);
@@ -87,7 +87,9 @@ describe('runs of one’s own', () => {
     const { run } = await tab.ask({ type: 'openLast' });
     await tab.ask({ ...create, scenarioId: null });
     const { runId } = run;
-    expect(await tab.fail({ type: 'deleteRun', runId })).toMatchObject({ field: 'runId' });
+    expect(await tab.fail({ type: 'deleteRun', runId })).toMatchObject({
+      reason: 'A built-in scenario cannot be deleted',
+    });
   });
 });
 

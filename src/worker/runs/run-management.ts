@@ -5,7 +5,7 @@ import {
   lockedByAnotherTab,
   Rejection,
   storageFailed,
-  wrongInput,
+  notDeleted,
 } from '#analysis/validation/rejection';
 import { fileNameOf } from '#base/i18n/file-name';
 import { writeRunFile } from './run-file';
@@ -37,13 +37,9 @@ export class RunManagement {
   async deleteRun(runId: string): Promise<void> {
     await this.repository.refresh();
     if (!this.repository.has(runId)) throw notFound('run', runId);
-    if (this.runs.find(runId) !== null) {
-      throw wrongInput('runId', (t) => t.openNow);
-    }
+    if (this.runs.find(runId) !== null) throw notDeleted('openNow');
     const head = this.repository.head(runId);
-    if (head?.kind === 'scenario') {
-      throw wrongInput('runId', (t) => t.ofAScenario);
-    }
+    if (head?.kind === 'scenario') throw notDeleted('ofAScenario');
     await this.asWriter(runId, head?.title ?? runId, async () => {
       await stored(this.repository.store?.delete(runId));
     });
