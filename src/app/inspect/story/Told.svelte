@@ -35,7 +35,7 @@
   p:not(:empty) {
     margin-top: 0.4em;
   }
-  /* A short phone must fit five lines. */
+  /* On a narrow phone a caption takes five lines, which a short one must fit. */
   @media (width < 700px) and (height < 730px) {
     p {
       line-height: 1.3;

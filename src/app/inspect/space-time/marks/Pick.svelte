@@ -7,7 +7,7 @@
   interface Props {
     /** A sentence. */
     readonly label: string;
-    /** The mark's own words, if the sentence lacks them. Voice control finds the mark by these. */
+    /** The mark's own words. Voice control finds the mark by these, so its name must have them. */
     readonly shown?: string | undefined;
     /** Where its ring stands; null: the mark shows by itself that it is selected. */
     readonly box: Box | null;
@@ -17,7 +17,7 @@
     readonly onpick: () => void;
     readonly children: Snippet;
   }
-  const { label, shown, box, selected, reached, onpick, children }: Props = $props();
+  const { label, shown = '', box, selected, reached, onpick, children }: Props = $props();
 
   const ring = $derived(box === null ? null : grow(box, 3));
 
@@ -33,7 +33,7 @@
 <g
   role="button"
   tabindex={reached ? 0 : -1}
-  aria-label={shown ? `${label} (${shown})` : label}
+  aria-label={label.includes(shown) ? label : `${label} (${shown})`}
   aria-pressed={selected}
   class={{ selected }}
   onclick={onpick}
