@@ -285,7 +285,7 @@ export function consumerCard(frame: FrameData): ListCard {
   const used = consumers.map(({ readReplica, leader }) => readReplica ?? leader);
   return {
     title: t().consumer,
-    subtitle: rack === undefined ? '' : t().zone(zoneName(rack)),
+    subtitle: rack === undefined ? '' : t().zone(zoneName(String(rack))),
     lines: [...responseLines(frame), ...own].map((line, order) => ({ ...line, order })),
     wiredTo: brokersAmong(used.length > 0 ? used : [view.partition.leader]),
     isDown: false,
