@@ -50,7 +50,7 @@ export function choose(
     (one) => only === -1 || 'from' in of || one.partition === only,
   );
   const all = counted.filter(
-    (one) => one.toMs <= beforeMs && (one.toMs > sinceMs || isAfter(one, of, run)),
+    (one) => one.toMs <= beforeMs && (!('from' in of) || endsAfter(run, one, of.from)),
   );
   const kind =
     'kind' in of ? of.kind : WORST_FIRST.find((each) => all.some((one) => one.kind === each));
@@ -96,11 +96,10 @@ function caseCount(outcomes: readonly Outcome[]): number {
   }
 }
 
-/** Whether an outcome follows an experiment's start within the same millisecond, which can happen in a model without a network. */
-function isAfter(outcome: Outcome, of: DebriefQuery['of'], run: TrackHandle): boolean {
-  return (
-    'from' in of && outcome.toMs === timeOf(run, of.from) && frameOfOutcome(run, outcome) > of.from
-  );
+/** Whether an outcome ends after a frame. In a model without a network, both can be in the same millisecond. */
+export function endsAfter(run: TrackHandle, outcome: Outcome, frame: FrameIndex): boolean {
+  const ms = timeOf(run, frame);
+  return outcome.toMs === ms ? frameOfOutcome(run, outcome) > frame : outcome.toMs > ms;
 }
 
 /** The largest outcome, or preferably a simultaneous one whose writes do not merely wait behind another partition's request. */

@@ -8,7 +8,7 @@ import t from '#texts/what-if';
 import type { RunComparison } from '../compare/compare-runs';
 import type { RunName } from '../compare/run-names';
 import { verdictOf } from '../compare/verdict';
-import { choose } from '../debrief/choose';
+import { choose, endsAfter } from '../debrief/choose';
 import { headlineIn } from '../debrief/headline';
 import { mechanismOf } from '../debrief/mechanism';
 import { isWait, outcomesOf, type Outcome } from '../debrief/outcomes';
@@ -49,7 +49,7 @@ export function answerOf(answered: Answered): WhatIfAnswer {
   const { tradeOff } = names[worst?.worse ?? 1];
   const reasons = whatLedTo(track, outcome);
   const ofRecords = outcomesOf(track, timeOf(track, start))
-    .filter((one) => !isWait(one))
+    .filter((one) => !isWait(one) && endsAfter(track, one, start))
     .map((one) => headlineIn(track, one));
   const told = [first, ...rest, ...price, ...others] as const;
   return {

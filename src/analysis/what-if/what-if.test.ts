@@ -137,6 +137,13 @@ test.each([
   },
 );
 
+test('the notes leave out a loss that came before the question, in the same ms', async () => {
+  const { open } = await lessonOpenAt('fence-a-stale-leader', 'early');
+  const { notes } = await open({ fault: 'shutdown', target: 'cluster' });
+  expect(notes.join(' ')).toContain('No new write was lost');
+  expect(notes.join(' ')).not.toContain('and then lost');
+});
+
 test('a wait that began before the fault is not blamed on the fault alone', async () => {
   const outcome = await ask('follower-leaves-the-isr', 'lagging', { fault: 'crash', target: 1 });
   expect(outcome).toMatch(
@@ -365,10 +372,15 @@ describe('at every step of the course', () => {
         const outcome = steps.at(-1)?.text ?? '';
         const frames = steps.map(({ frame }) => frame);
         expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
+        // One may ask for the promotion of a broker outside the ISR, and the answer is its rejection.
+        const rejected = fault.filter(
+          (command) => command.type === 'promote' && !view.partition.isr.includes(command.broker),
+        );
         expect(
           track.commands.filter((_, at) => at >= commandNumber && !wasApplied(track, at)),
           context,
-        ).toEqual([]);
+        ).toEqual(rejected);
+        expect(captions.includes('cannot become leader'), context).toBe(rejected.length > 0);
         expect(frames, context).toContain(played.faultEnd);
         if (notes.some((note) => note.includes('about the same')))
           expect(stalledIn(track), context).toEqual(stalledIn(without.track));
