@@ -93,9 +93,11 @@ describe('every text is true and well formed, and every result is told', () => {
   });
 });
 
-test('the runs have every type of statement', async () => {
+// A new move in the walks changes what every seed plays, so the seeded runs do not count.
+test('the incidents have every type of statement', async () => {
   const seen = new Set<string>();
-  for (const one of CASES) for (const type of (await review(one)).types) seen.add(type);
+  for (const one of CASES.filter(({ isIncident }) => isIncident))
+    for (const type of (await review(one)).types) seen.add(type);
   expect(STATEMENT_TYPES.filter((type) => !seen.has(type))).toEqual([]);
 });
 

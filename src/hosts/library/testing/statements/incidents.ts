@@ -1,4 +1,4 @@
-/** Runs that once had a false or missing sentence, and runs for the statements that random ones seldom have. */
+/** Runs that once had a false or missing sentence, and runs that complete the types of statement. */
 import { readAs } from '#documents/files/read-file';
 import { keysOfPartitions } from '#sim/models/kafka/topics/key-partition';
 import type { Run } from '../runs';
@@ -27,6 +27,41 @@ function runOf(config: object, ...commands: object[]): Run {
 }
 
 export const INCIDENTS: Record<string, () => Run> = {
+  'a deposed leader truncates a record that was never acknowledged': () =>
+    runOf(
+      {},
+      on('disconnect', 1),
+      produce('a'),
+      wait(15_000),
+      produce('b', { broker: 2 }),
+      wait(1_000),
+      on('reconnect', 1),
+      wait(15_000),
+    ),
+  'a retry without idempotence makes a duplicate': () =>
+    runOf(
+      { clients: producing({ 'enable.idempotence': false, 'request.timeout.ms': 2_000 }) },
+      ...[wait(1_000), on('pause', 3), wait(6_000), on('resume', 3), wait(5_000)],
+    ),
+  'a consumer reads from a paused follower': () =>
+    runOf(
+      {
+        kafka: { zones: ['a', 'b', 'c'], rackAwareReplicaSelector: true },
+        clients: {
+          ...producing({}),
+          consumers: [{ client: 'c', polling: true, config: { 'client.rack': 'c' } }],
+        },
+      },
+      ...[wait(5_000), on('pause', 3), wait(25_000)],
+    ),
+  'a reassignment removes the leader': () =>
+    runOf({}, { type: 'reassign', replicas: [2, 3] }, wait(5_000)),
+  'a write reaches a leader that does not know of its election': () =>
+    runOf(
+      {},
+      { type: 'setLink', from: 'controller', to: 2, state: 'held' },
+      ...[{ type: 'shutdown', broker: 1 }, wait(1_000), produce('a', { broker: 2 }), wait(1_000)],
+    ),
   'a follower restarts': () => runOf({}, ...restart(2)),
   'the leader restarts at once': () => runOf({}, on('crash', 1), on('start', 1), wait(15_000)),
   'two combined controllers crash after a restart': () =>
