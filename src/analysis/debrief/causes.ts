@@ -3,13 +3,16 @@
  * outcome, or lengthens it by more than a second. That names both faults of a pair that only does harm together, and both of
  * two faults that would each do the harm alone. A fault that comes after an outcome is never its cause.
  *
+ * A repair, such as a shutdown or a setting's return, can be a cause too. It is left out alone only to test that repair, because
+ * its fault would otherwise last for ever, and seem to cause outcomes that came after its end.
+ *
  * The subsets double with each fault, so only four faults are combined for an outcome, and the others stay in those replays.
  * Faults that last into the outcome are chosen first, and then those that were repaired last. The next eight faults are each
  * left out once, which finds any that the outcome needs.
  *
  * One pair of replays proves a cause, so further subsets are replayed only while some fault is not yet proven to be one.
  */
-import { isSubset } from 'es-toolkit';
+import { isEqual, isSubset } from 'es-toolkit';
 import type { Ms } from '#base/ids';
 import type { TrackHandle } from '#sim/engine/track-handle';
 import { faultsOf, namesMessage, startMsOf, type Fault } from '../vary/faults';
@@ -37,6 +40,8 @@ interface Search {
   readonly outcome: Outcome;
   /** Whether a fault began by the frame in which the outcome ended. */
   readonly isBefore: (fault: Fault) => boolean;
+  /** Whether leaving out these faults takes its repair from a fault that stays. */
+  readonly leavesUnrepaired: (left: readonly Fault[]) => boolean;
   /** The faults that are left out in every combination. `singles` are left out only one at a time. */
   readonly tried: readonly Fault[];
   readonly singles: readonly Fault[];
@@ -52,6 +57,12 @@ export function* findCauses(
   const faults = faultsOf(run, { includesRepairs: true });
   const lastMessage = run.commands.findLastIndex(namesMessage);
   const variable = faults.filter(({ position }) => position > lastMessage);
+  const isRepairOf = ({ repairedBy }: Fault, repair: Fault): boolean =>
+    repairedBy.some(
+      ({ position, next }) => position === repair.position && isEqual(run.commands[position], next),
+    );
+  const leavesUnrepaired = (left: readonly Fault[]): boolean =>
+    faults.some((fault) => !left.includes(fault) && left.some((one) => isRepairOf(fault, one)));
   const searches = outcomes.map((outcome): Search => {
     const given = run.commandNumberOf(endOfOutcome(run, outcome));
     const isBefore = ({ position }: Fault): boolean => position < given;
@@ -59,6 +70,7 @@ export function* findCauses(
     return {
       outcome,
       isBefore,
+      leavesUnrepaired,
       tried: variable.filter((fault) => likely.slice(0, FAULTS_TRIED_MAX).includes(fault)),
       singles: likely.slice(FAULTS_TRIED_MAX, FAULTS_TRIED_MAX + SINGLES_MAX).filter(isBefore),
       lengths: new Map([[keyOf([]), lengthOf(counterpartsIn(run, outcome))]]),
@@ -159,7 +171,8 @@ function isNeeded(search: Search, fault: Fault): boolean {
 function isProven(search: Search, fault: Fault): boolean {
   return subsetsOf(search.tried.filter((one) => one !== fault)).some((left) => {
     const [ms, withoutMs] = [without(search, left), without(search, [...left, fault])];
-    return ms !== undefined && withoutMs !== undefined && isWorse(ms, withoutMs);
+    if (ms === undefined || withoutMs === undefined) return false;
+    return isWorse(ms, withoutMs) && !search.leavesUnrepaired(left);
   });
 }
 

@@ -51,8 +51,11 @@ function causesByDefinition(
   return new Set(causes);
 }
 
-/** In 83 and 121, a bystander brings about an election. In 183, a session expires after its broker has restarted. */
-const RARE_SEEDS = [83, 121, 183];
+/**
+ * In 83 and 121, a bystander brings about an election. In 183, a session expires after its broker has restarted. In 191, a
+ * setting returns to its value before the outcome begins.
+ */
+const RARE_SEEDS = [83, 121, 183, 191];
 
 test.each([...new Set([...sampled(SEEDS, 17), ...RARE_SEEDS])])(
   'the debriefs of mess %i agree with a replay of every subset',
