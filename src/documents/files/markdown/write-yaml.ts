@@ -49,7 +49,7 @@ export function nodeValueOf(schema: v.GenericSchema, value: unknown, name: strin
 /** The lines of a YAML block. A list of names or numbers takes one line. */
 export function writeYaml(fields: Fields, indent = ''): readonly string[] {
   return Object.entries(fields).flatMap(([name, value]) => {
-    const key = /^[a-z][\w.-]*$/i.test(name) ? name : quoted(name);
+    const key = /^(?!(null|true|false)$)[a-z][\w.-]*$/i.test(name) ? name : quoted(name);
     const short = inline(value, (text) => [`${key}: ${text}`], { [name]: value });
     if (short !== null) return `${indent}${key}: ${short}`;
     if (!Array.isArray(value))

@@ -9,6 +9,7 @@ import { LESSON_PARTS, lessonSchema } from '#documents/lessons/lesson-schema';
 import type { Scenario } from '#documents/lessons/scenario';
 import { ALL_COMMANDS, MODELS } from '#sim/models/index';
 import { configSchema } from '#sim/models/kafka/config-schema';
+import { settingsOf } from '#sim/models/kafka/defaults';
 import { IS_FULL } from '#testing/sweep';
 import { writeLesson } from '../lesson-format';
 import { readAs } from '../read-file';
@@ -65,6 +66,12 @@ test.each([
 ])('the caption “%s” is written as it was typed', (text, line) => {
   const lesson = defined(stored({ ...plain, start: { label: 'a', text } }));
   expect(writeMarkdown(lesson).split('\n')).toContain(line);
+});
+
+test.each(['null', 'True'])('the key %s stays a text', (key) => {
+  const kafka = { ...settingsOf(plain.config), secondLogDir: { [key]: [] } };
+  const lesson = defined(stored({ ...plain, config: { ...plain.config, kafka } }));
+  expect(readBack(lesson)).toEqual(lesson);
 });
 
 describe.each([...ALL_COMMANDS])('the command %s', (type, { schema }) => {
