@@ -89,7 +89,7 @@
   onkeydowncapture={keydown}
   onpastecapture={takePictures}
   ondropcapture={takePictures}
-  onbeforeunload={(event) => {
+  onbeforeunload={(event: BeforeUnloadEvent) => {
     void draft.save();
     if (draft.status !== 'saved') event.preventDefault();
   }}
