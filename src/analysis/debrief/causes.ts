@@ -4,7 +4,7 @@
  * two faults that would each do the harm alone. A fault that comes after an outcome is never its cause.
  *
  * A repair, such as a shutdown or a setting's return, can be a cause too. It is left out alone only to test that repair, because
- * its fault would otherwise last for ever, and seem to cause outcomes that came after its end.
+ * its fault would otherwise last forever, and seem to cause outcomes that came after its end.
  *
  * The subsets double with each fault, so only four faults are combined for an outcome, and the others stay in those replays.
  * Faults that last into the outcome are chosen first, and then those that were repaired last. The next eight faults are each
@@ -40,7 +40,7 @@ interface Search {
   readonly outcome: Outcome;
   /** Whether a fault began by the frame in which the outcome ended. */
   readonly isBefore: (fault: Fault) => boolean;
-  /** Whether leaving out these faults takes its repair from a fault that stays. */
+  /** Whether leaving out these faults removes the repair of a fault that stays in the run. */
   readonly leavesUnrepaired: (left: readonly Fault[]) => boolean;
   /** The faults that are left out in every combination. `singles` are left out only one at a time. */
   readonly tried: readonly Fault[];

@@ -197,7 +197,7 @@ describe('two sessions with the same run', () => {
   test('one cannot delete the run while the other shows it', async () => {
     const { left, right, runId } = await sharing();
     await deleteRun(left, runId);
-    expect(left.failure?.field).toBeNull();
+    expect(left.failure).toMatchObject({ kind: 'input', field: null });
     expect(left.failure?.reason).toContain('is open');
     await deleteRun(right, runId);
     expect(right.catalogue?.runs).toEqual([]);

@@ -35,7 +35,7 @@
   p:not(:empty) {
     margin-top: 0.4em;
   }
-  /* On a narrow phone a caption takes five lines, which a short one must fit. */
+  /* A caption can take five lines on a phone, and must fit on a short screen too. */
   @media (width < 700px) and (height < 730px) {
     p {
       line-height: 1.3;

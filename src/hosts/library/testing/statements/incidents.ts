@@ -1,4 +1,4 @@
-/** Runs that once had a false or missing sentence, and runs that complete the types of statement. */
+/** Runs that once had a false or missing sentence, and further runs so that every type of statement occurs. */
 import { readAs } from '#documents/files/read-file';
 import { keysOfPartitions } from '#sim/models/kafka/topics/key-partition';
 import type { Run } from '../runs';
