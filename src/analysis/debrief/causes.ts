@@ -12,7 +12,7 @@
  *
  * One pair of replays proves a cause, so further subsets are replayed only while some fault is not yet proven to be one.
  */
-import { isEqual, isSubset } from 'es-toolkit';
+import { isSubset } from 'es-toolkit';
 import type { Ms } from '#base/ids';
 import type { TrackHandle } from '#sim/engine/track-handle';
 import { faultsOf, namesMessage, startMsOf, type Fault } from '../vary/faults';
@@ -58,9 +58,7 @@ export function* findCauses(
   const lastMessage = run.commands.findLastIndex(namesMessage);
   const variable = faults.filter(({ position }) => position > lastMessage);
   const isRepairOf = ({ repairedBy }: Fault, repair: Fault): boolean =>
-    repairedBy.some(
-      ({ position, next }) => position === repair.position && isEqual(run.commands[position], next),
-    );
+    repairedBy.some(({ position, isExact }) => isExact && position === repair.position);
   const leavesUnrepaired = (left: readonly Fault[]): boolean =>
     faults.some((fault) => !left.includes(fault) && left.some((one) => isRepairOf(fault, one)));
   const searches = outcomes.map((outcome): Search => {

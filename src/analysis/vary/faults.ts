@@ -5,6 +5,15 @@ import type { Ms } from '#base/ids';
 import type { TrackHandle } from '#sim/engine/track-handle';
 import { modelOf } from '#sim/models/index';
 
+/** A command in a run that helped to repair a fault. */
+interface RepairStep {
+  readonly position: number;
+  /** The command of the fault's `repair` that the command in the run fulfilled. */
+  readonly next: Command;
+  /** Whether the command in the run is `next` itself, and not one that covers it, as a crash covers the end of a pause. */
+  readonly isExact: boolean;
+}
+
 /** A fault or an operator's command in a run. Positions are those in the run's commands, from 0. */
 export interface Fault extends FaultKind {
   readonly position: number;
@@ -12,8 +21,8 @@ export interface Fault extends FaultKind {
   readonly fromMs: Ms;
   /** When the fault's repair was complete. Infinity while the fault lasts, and `fromMs` for a kind of fault that has no repair. */
   readonly toMs: Ms;
-  /** The commands that have helped to repair the fault so far. `next` is the command of `repair` that each one fulfilled. */
-  readonly repairedBy: readonly { readonly position: number; readonly next: Command }[];
+  /** The commands that have helped to repair the fault so far. */
+  readonly repairedBy: readonly RepairStep[];
   /** The commands of `repair` that have not been given yet. */
   readonly missing: readonly Command[];
 }
@@ -50,9 +59,10 @@ export function faultsOf(track: TrackHandle, { includesRepairs = false } = {}): 
         faults.push(repairedOtherwise(track, fault, position) ?? fault);
         continue;
       }
-      isRepair ||= isEqual(command, next);
+      const step = repairStep(track, position, next);
+      isRepair ||= step.isExact;
       const missing = rest[0]?.type === 'advanceClock' ? rest.slice(1) : rest;
-      faults.push({ ...fault, missing, repairedBy: [...fault.repairedBy, { position, next }] });
+      faults.push({ ...fault, missing, repairedBy: [...fault.repairedBy, step] });
     }
     const kind = isRepair && !includesRepairs ? null : rules.faultOf(command, config);
     if (kind !== null) {
@@ -64,6 +74,10 @@ export function faultsOf(track: TrackHandle, { includesRepairs = false } = {}): 
       if (fault.missing.length === 0) over.push({ ...fault, toMs: nowMs });
   }
   return [...over, ...lasting].sort((one, other) => one.position - other.position);
+}
+
+function repairStep({ commands }: TrackHandle, position: number, next: Command): RepairStep {
+  return { position, next, isExact: isEqual(commands[position], next) };
 }
 
 /**
@@ -84,7 +98,7 @@ function repairedOtherwise(track: TrackHandle, fault: Fault, position: number): 
     let at = position;
     while (at > fault.position && !does(at, next)) at -= 1;
     if (at === fault.position) return null;
-    repairedBy.push({ position: at, next });
+    repairedBy.push(repairStep(track, at, next));
   }
   return { ...fault, missing: [], repairedBy: repairedBy.sort((a, b) => a.position - b.position) };
 }

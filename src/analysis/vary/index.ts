@@ -1,5 +1,4 @@
 /** Answers “What if this run were different?” with another run. Comparisons, remedies and debriefs all ask here. */
-import { isEqual } from 'es-toolkit';
 import type { Command } from '#sim/core/command';
 import type { ClusterConfig } from '#sim/core/config';
 import type { Ms } from '#base/ids';
@@ -140,11 +139,11 @@ function rescheduled(
     own.length === 0 ? [] : repairedBy.map(({ position }) => position),
   );
   // A fault that stays keeps its repair, even if the repairing command was itself a changed fault, or also repaired one.
-  for (const { position, next } of staying.flatMap(({ repairedBy }) => repairedBy)) {
+  for (const { position, next, isExact } of staying.flatMap(({ repairedBy }) => repairedBy)) {
     const entry = schedule[position];
     if (entry === undefined || entries.has(position)) continue;
     // Leaving out a fault that is exactly a part of this repair leaves the repair unfinished.
-    if (isFault(faults, position) && isEqual(entry.command, next)) continue;
+    if (isFault(faults, position) && isExact) continue;
     if (isFault(faults, position) || moved.includes(position))
       added.push({ ...entry, command: next });
     else entries.set(position, entry);
