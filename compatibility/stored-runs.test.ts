@@ -23,6 +23,7 @@ import {
   type ReleasedRun,
 } from './release';
 import { RELEASE_0_6 } from './release-0-6';
+import { RELEASE_0_7 } from './release-0-7';
 import { contentOf } from './upgraded';
 
 const openStoredTab = (): Tab => openTab({ scenarios, openStore: () => IndexedDbKeyValue.open() });
@@ -136,7 +137,7 @@ describe('the database of 6bab38c', () => {
   });
 });
 
-describe.each([...RELEASES, RELEASE_0_6])('a branch of a scenario in $commit', (release) => {
+describe.each([...RELEASES, RELEASE_0_6, RELEASE_0_7])('a branch of a scenario in $commit', (release) => {
   const heads = Object.entries(release.storage.indexedDB[0]?.stores['keyval'] ?? {})
     .filter(([key]) => /^run\/[^/]+$/.test(key))
     .map(([, text]) => JSON.parse(text) as Head);

@@ -35,7 +35,7 @@ for (const path of globSync('compatibility/data/*/*.{json,link.txt}'))
 test('the talks of files, links and storage are found', () => {
   expect(talks.length).toBeGreaterThanOrEqual(28);
   const versions = talks.map(({ text }) => /isrscope-playlist\/(\d+)/.exec(text)?.[1]);
-  expect(versions).toEqual(expect.arrayContaining(['1', '2', '3', '4', '5', '6', '7']));
+  expect(versions).toEqual(expect.arrayContaining(['1', '2', '3', '4', '5', '6', '7', '8']));
 });
 
 test.each(talks)('a talk in $path becomes a document that has all of it', async ({ text }) => {

@@ -12,6 +12,7 @@ import {
   type ReleaseFolder,
 } from '#compatibility/release';
 import { RELEASE_0_6 } from '#compatibility/release-0-6';
+import { RELEASE_0_7 } from '#compatibility/release-0-7';
 import { defined } from '#sim/core/testing/defined';
 import { readLessonFile } from '#documents/files/lesson-file';
 import { lessonStepsOf } from '#documents/lessons/check';
@@ -411,7 +412,7 @@ test.describe('157aa006', () => {
 
 test.describe('702117fb', () => {
   const release = RELEASE_0_6;
-  const { answers, homework, morePlaylists, playlist } = release.expected;
+  const { answers, morePlaylists, playlist } = release.expected;
 
   test('its sandbox continues, and its talks and first answers are kept @rest', async ({
     simulator,
@@ -429,11 +430,29 @@ test.describe('702117fb', () => {
     for (const link of answers.linksTo)
       await expect(page.getByTestId('recap').locator(`a[href="${link}"]`).first()).toBeVisible();
   });
+});
 
-  test('its stored homework hands in the same work, which replays @rest', async ({
+test('the first answers, the pins and the incident of e2dd904c are kept @rest', async ({
+  simulator,
+  page,
+}) => {
+  const { answers, incident, pins, runs } = RELEASE_0_7.expected;
+  await restore(simulator, RELEASE_0_7);
+  await simulator.open(answers.address);
+  for (const link of answers.linksTo)
+    await expect(page.getByTestId('recap').locator(`a[href="${link}"]`).first()).toBeVisible();
+  await simulator.open(defined(runs.find(({ name }) => name === pins.run)).address);
+  for (const name of pins.shows) await expect(page.getByText(name).first()).toBeVisible();
+  await page.goto(RELEASE_0_7.link('incident'));
+  for (const text of incident.shows) await expect(page.locator('body')).toContainText(text);
+});
+
+for (const release of [RELEASE_0_6, RELEASE_0_7]) {
+  test(`the stored homework of ${release.commit} hands in the same work, which replays @rest`, async ({
     simulator,
     page,
   }) => {
+    const { homework } = release.expected;
     await restore(simulator, release);
     await page.goto(release.link('homework'));
     expect(await workIn(await page.getByLabel('The link to hand in').inputValue())).toEqual(
@@ -448,4 +467,4 @@ test.describe('702117fb', () => {
       String(homework.replay.frames - 1),
     );
   });
-});
+}
