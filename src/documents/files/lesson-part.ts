@@ -14,10 +14,19 @@ export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
   const { named, last, lastOmitted, played, questions, hasTryIt } = shownIn(lesson, document);
   // A label is often made from the step's heading.
   const labels = new Map<string, string>();
+  // A step without a name is shown under its label.
+  const unnamed = new Set(
+    lessonStepsOf(lesson).flatMap(({ commandNumber, step }) =>
+      played.has(commandNumber) && step.name === undefined ? step.label : [],
+    ),
+  );
   for (const { commandNumber, step } of lessonStepsOf(lesson)) {
     let label = `step-${commandNumber}`;
-    while (named.has(label)) label += '-';
-    labels.set(step.label, named.has(step.label.toLowerCase()) ? step.label : label);
+    while (named.has(label) || unnamed.has(label)) label += '-';
+    labels.set(
+      step.label,
+      unnamed.has(step.label) || named.has(step.label.toLowerCase()) ? step.label : label,
+    );
   }
   const labelOf = (label: string): string => labels.get(label) ?? label;
 

@@ -2,7 +2,7 @@
 import { uniqBy } from 'es-toolkit';
 import type { CommandNumber } from '#base/ids';
 import { lessonStepsOf } from '#documents/lessons/check';
-import { withEachStep, withUsedPictures } from '#documents/lessons/document';
+import { withEachStep, withNumberedPictures, withUsedPictures } from '#documents/lessons/document';
 import { without } from '#documents/lessons/edit';
 import { isStep, type PlaylistItem } from '#documents/lessons/playlist';
 import type { Scenario } from '#documents/lessons/scenario';
@@ -25,10 +25,10 @@ export function outgoingLesson(lesson: Scenario, { withNotes } = WITHOUT_NOTES):
   const included = lessonStepsOf(lesson).map(({ step }) => step.include?.scenario);
   const lessons = uniqBy(lesson.lessons ?? [], ({ id }) => id)
     .filter(({ id }) => included.includes(id))
-    .map((carried) => includedPartOf(carried, lesson));
+    .map((carried) => withNumberedPictures(includedPartOf(carried, lesson)));
   return {
-    ...withUsedPictures(
-      withNotes ? played : withEachStep(played, (step) => without(step, 'notes')),
+    ...withNumberedPictures(
+      withUsedPictures(withNotes ? played : withEachStep(played, (step) => without(step, 'notes'))),
     ),
     ...(lessons.length > 0 && { lessons }),
   };
@@ -60,5 +60,5 @@ export function outgoingTalk(source: Source, { withNotes }: Sending): string {
 
 /** What a talk shows of a lesson. */
 export function lessonOfTalk(lesson: Scenario, items: readonly PlaylistItem[]): Scenario {
-  return includedPartOf(lesson, documentOfPlaylist({ title: '', items }));
+  return withNumberedPictures(includedPartOf(lesson, documentOfPlaylist({ title: '', items })));
 }

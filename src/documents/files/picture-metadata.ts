@@ -5,6 +5,7 @@
 
 import { crc32 } from '@exodus/bytes/crc.js';
 import { isomorphicEncode } from '@exodus/bytes/encoding-lite.js';
+import { drawnSvg } from './drawn-svg';
 
 export const WITHOUT_METADATA = { jpeg, png, webp, gif, 'svg+xml': svg } as const;
 
@@ -91,28 +92,26 @@ function gif(file: string): string {
   return kept + (file[at] === ';' ? ';' : file.slice(at));
 }
 
-/** Drawing programs record the author, the file's path and, in `content`, the whole source of a diagram. */
-const SVG_METADATA =
-  /(<!\[CDATA\[.*?(?:\]\]>|$))|<!--.*?(?:-->|$)|<metadata\b[^<>]*\/>|<metadata\b.*?(?:<\/metadata\s*>|$)/gs;
-const SVG_TAG = /<\w[^<>"']*(?:(?:"[^"<]*"|'[^'<]*')[^<>"']*)*/g;
-const SVG_EDITOR_ATTRIBUTES = /\s(?:content|(?:sodipodi|inkscape):[\w-]+)=(?:"[^"]*"|'[^']*')/g;
 const EMBEDDED_PICTURE = /(data:image\/[\w+]+;base64,)([\w+/=\s&#;]+)/g;
-const SIGNATURES = { jpeg: '\xff\xd8', png: '\x89PNG', webp: 'RIFF', gif: 'GIF8' } as const;
+const SIGNATURES = {
+  jpeg: '\xff\xd8',
+  png: '\x89PNG',
+  'svg+xml': '<',
+  webp: 'RIFF',
+  gif: 'GIF8',
+} as const;
 
 function svg(file: string): string {
-  return file
-    .replaceAll(SVG_METADATA, '$1')
-    .replaceAll(SVG_TAG, (tag) => tag.replaceAll(SVG_EDITOR_ATTRIBUTES, ''))
-    .replaceAll(EMBEDDED_PICTURE, (url, start: string, base64: string) => {
-      try {
-        const picture = atob(base64.replaceAll(/&#\w+;/g, ''));
-        const [type] = Object.entries(SIGNATURES).find(([, one]) => picture.startsWith(one)) ?? [];
-        return type ? start + btoa(WITHOUT_METADATA[type as PictureType](picture)) : url;
-      } catch {
-        // It is no Base64, and so no picture.
-        return url;
-      }
-    });
+  return drawnSvg(file).replaceAll(EMBEDDED_PICTURE, (url, start: string, base64: string) => {
+    try {
+      const picture = atob(base64.replaceAll(/&#\w+;/g, ''));
+      const [type] = Object.entries(SIGNATURES).find(([, one]) => picture.startsWith(one)) ?? [];
+      return type ? start + btoa(WITHOUT_METADATA[type as PictureType](picture)) : url;
+    } catch {
+      // It is no Base64, and so no picture.
+      return url;
+    }
+  });
 }
 
 const ORIENTATION_TAG = 0x0112;

@@ -44,7 +44,12 @@ function dataUrlOf(binary: string): string {
   const bytes = new Uint8Array(binary.length);
   for (let at = 0; at < binary.length; at += 1) bytes[at] = binary.charCodeAt(at);
   const type = isSvg(bytes) ? 'svg+xml' : bitmapIn(bytes, SLIDE_PICTURE_SIDE_MAX).type;
-  return `data:image/${type};base64,${btoa(WITHOUT_METADATA[type](binary))}`;
+  try {
+    return `data:image/${type};base64,${btoa(WITHOUT_METADATA[type](binary))}`;
+  } catch (error) {
+    // The elements of an SVG file can be nested deeper than the stack.
+    throw error instanceof RangeError ? new InputError('picture', t().damaged) : error;
+  }
 }
 
 /** Whether a picture is a photo, which is scaled down, or is too large for a slide. Throws InputError. */

@@ -1,7 +1,8 @@
 // A lesson as a document, whose steps can have notes, blocks and pictures.
+import { mapKeys } from 'es-toolkit';
 import { lessonStepsOf } from './check';
 import { without } from './edit';
-import type { LessonStep, Scenario } from './scenario';
+import type { Block, LessonStep, Scenario } from './scenario';
 
 export function withEachStep(lesson: Scenario, change: (step: LessonStep) => LessonStep): Scenario {
   return {
@@ -19,6 +20,21 @@ export function withUsedPictures(lesson: Scenario): Scenario {
   const pictures = Object.entries(lesson.pictures ?? {}).filter(([name]) => used.includes(name));
   if (pictures.length === 0) return without(lesson, 'pictures');
   return { ...lesson, pictures: Object.fromEntries(pictures) };
+}
+
+/** With a number in the place of each picture's name, which is often its path on the author's computer. */
+export function withNumberedPictures(lesson: Scenario): Scenario {
+  if (lesson.pictures === undefined) return lesson;
+  const names = Object.keys(lesson.pictures);
+  const numbered = (name: string) => `picture-${names.indexOf(name) + 1}`;
+  const renamed = (block: Block) =>
+    block.of === 'picture' ? { ...block, name: numbered(block.name) } : block;
+  return {
+    ...withEachStep(lesson, (step) =>
+      step.blocks ? { ...step, blocks: step.blocks.map(renamed) } : step,
+    ),
+    pictures: mapKeys(lesson.pictures, (_, name) => numbered(name)),
+  };
 }
 
 /** Whether it is written to be presented: it begins with a slide, or includes steps of other scenarios. */

@@ -6,6 +6,7 @@ import { talkLoaders } from '#content/talks/loaders';
 import { stepsIn } from '#sim/engine/story/step';
 import { writeLesson } from '#documents/files/lesson-format';
 import { comparisonHashOf, linkRouteOf } from '#documents/files/link-route';
+import { outgoingLesson } from '#documents/files/outgoing';
 import { readAs } from '#documents/files/read-file';
 import type { ExportSubject } from '#documents/files/single-file';
 import { writePlaylist } from '#documents/files/write-playlist';
@@ -117,7 +118,8 @@ async function subjectOf(
     const code = playable.link && (await shareCodeOf(linkContentOf(playable, track), track, frame));
     return { kind: 'run', title, modelId, text, shareCode: code ?? undefined };
   }
-  const given = lessonIn(playable, track);
+  // Each format drops the notes unless it is meant to have them.
+  const given = outgoingLesson(lessonIn(playable, track), { withNotes: true });
   const lesson = lessonWithPublicLinks(given, siteUrlOf(process.env['SITE_URL']));
   const kept = lessonStepsOf(lesson);
   const unlinked = lessonStepsOf(given).filter(

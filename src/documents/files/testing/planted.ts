@@ -89,7 +89,7 @@ const slide = (name: string) => ({
   name: `@${name}-heading`,
   text: '',
   slide: 'section',
-  blocks: [{ of: 'picture', name: `@${name}-picture`, description: 'A picture' }],
+  blocks: [{ of: 'picture', name: `@${name}-path`, description: `@${name}-picture` }],
   notes: `@${name}-note`,
 });
 
@@ -106,11 +106,17 @@ export function plantedDocument(
         beat: {
           ...beat,
           notes: '@carried-note',
-          blocks: [{ of: 'picture', name: beat.label.replace('label', 'photo'), description: '' }],
+          blocks: [
+            {
+              of: 'picture',
+              name: beat.label.replace('label', 'path'),
+              description: beat.label.replace('label', 'photo'),
+            },
+          ],
         },
       }),
     })),
-    pictures: { '@omitted-photo': PICTURE, '@shown-photo': PICTURE, '@later-photo': PICTURE },
+    pictures: { '@omitted-path': PICTURE, '@shown-path': PICTURE, '@later-path': PICTURE },
   };
   const included = {
     label: 'included',
@@ -125,7 +131,7 @@ export function plantedDocument(
       { command: NO_COMMAND, beat: included },
       { command: NO_COMMAND, beat: slide('last') },
     ],
-    pictures: { '@first-picture': PICTURE, '@last-picture': PICTURE, '@unused-picture': PICTURE },
+    pictures: { '@first-path': PICTURE, '@last-path': PICTURE, '@unused-path': PICTURE },
     lessons: [carried, { ...fields, id: 'my-unused', title: '@unused' }],
   };
   return writeLesson(readAs('lesson', { text: JSON.stringify(document), name: null }));
