@@ -6,6 +6,9 @@ import { Lexer, Tokenizer, type Links, type MarkedToken, type Tokens } from 'mar
 import { LIST_DEPTH_MAX } from '#documents/lessons/lesson-limits';
 import { FENCE, HEADING, indentOf, RULE, trimmed, type SourceLine } from './document-lines';
 import { directivesIn, isDeckKey, keysIn } from './foreign-keys';
+import { withForeignNotes } from './foreign-notes';
+import { withoutHiddenSlides } from './hidden-slides';
+import { hiddenSelectorsIn } from './hiding';
 import type { Line } from './source-lines';
 import { splitVerbatim, type Verbatim } from './verbatim';
 
@@ -62,7 +65,7 @@ export function startsBlock(text: string): boolean {
 
 /** `definitions` has the data URLs by their labels. Throws FileError for a block that never ends. */
 export function blocksOf(lines: readonly SourceLine[]) {
-  const { frontMatter, parts, prose } = splitVerbatim(lines);
+  const { frontMatter, parts, prose } = withForeignNotes(splitVerbatim(lines));
   const isDeck =
     keysIn(frontMatter).some(({ text }) => isDeckKey(text)) ||
     parts.some(
@@ -88,7 +91,9 @@ export function blocksOf(lines: readonly SourceLine[]) {
       line += token.raw.split('\n').length - 1;
     }
   }
-  const blocks = [...found, ...parts].sort((one, other) => one.line - other.line);
+  const all = [...found, ...parts].sort((one, other) => one.line - other.line);
+  const selectors = hiddenSelectorsIn(lines.map(({ text }) => text).join('\n'));
+  const blocks = withoutHiddenSlides(all, frontMatter, selectors);
   return { frontMatter, blocks, isDeck, links, definitions };
 }
 

@@ -60,7 +60,24 @@ function fieldsOfLine(line: string, offered: () => readonly string[]): Fields {
   // Elsewhere, `2 s` could be two records.
   if (WAITS.has(type))
     rest = rest.replace(/^for /, '').replace(/(?<=\d) (?=(ms|s|sec|seconds?|min|minutes?)\b)/g, '');
-  return readLine(schema, rest, { start: nameOf(type), given: givenFields(type), tag: 'type' });
+  const fields = readLine(schema, rest, {
+    start: nameOf(type),
+    given: givenFields(type),
+    tag: 'type',
+  });
+  if (endsInCommand(rest)) throw new InputError('', t().twoCommands);
+  return fields;
+}
+
+/** In `produce a wait 1s`, a second command would be two more records. */
+function endsInCommand(rest: string): boolean {
+  const words = rest
+    .slice(-100)
+    .split(/[\s,]+/)
+    .slice(1);
+  const start = words.findIndex((word, at) => TYPES.has(word) && at < words.length - 1);
+  if (start === -1 || /["'“„‘#]|\/\//.test(rest)) return false;
+  return readsBack(true, () => 'type' in readCommand(words.slice(start).join(' '), 'kafka'));
 }
 
 export function writeCommand(command: Command): string {

@@ -53,9 +53,9 @@ export function indentOf(line: Line | undefined): number {
   return Math.max(0, line?.text.search(/\S/) ?? 0);
 }
 
-/** Whether a line is only the end of a block that this fence began. */
+/** Whether a line is only the end of a block that this fence began, or that and a comment. */
 export function closes(fence: string, line: Line | undefined): boolean {
-  return trimmed(line).startsWith(fence) && /^[`~]+$/.test(trimmed(line));
+  return trimmed(line).startsWith(fence) && /^[`~]+ *(<!--|$)/.test(trimmed(line));
 }
 
 function withPlainSpaces(line: string): string {

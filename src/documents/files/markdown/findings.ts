@@ -5,7 +5,7 @@ import t from '#texts/markdown-errors';
 import { FileError } from '../file-error';
 import type { FieldLines } from './source-lines';
 
-const LEFT_OUT = ['keys', 'markup', 'remotePictures', 'pictures'] as const;
+const LEFT_OUT = ['hidden', 'notes', 'keys', 'markup', 'remotePictures', 'pictures'] as const;
 const ERRORS_MAX = 20;
 const NAMES_MAX = 12;
 

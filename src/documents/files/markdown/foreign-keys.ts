@@ -6,14 +6,22 @@ const MARP =
   /^_?(marp|theme|style|headingDivider|size|math|lang|paginate|header|footer|class|color|transition|background(Color|Image|Position|Repeat|Size)?)$/;
 const SLIDEV =
   /^(layout|highlighter|drawings|mdc|comark|lineNumbers|colorSchema|aspectRatio|canvasWidth|themeConfig|titleTemplate|addons|fonts|defaults|presenter|exportFilename|routerMode|clicks|hideInToc|src)$/;
+const HIDING_SETTING =
+  /^ ?["']?_?(hide|hidden|disabled)["']? *[:：] *["']?(true|yes|on|1)["']? *(#.*)?$/i;
 /** Blogs have these too. */
 const COMMON = ['math', 'lang'];
-/** Marp's fitted heading, and the comments of formatters and linters. */
-const TOOL_COMMENT = /^(fit$|prettier-ignore|markdownlint-|lint (disable|enable|ignore))/;
+/** Marp's fitted heading, reveal.js's attributes, and the comments of formatters and linters. */
+const TOOL_COMMENT =
+  /^(fit$|\.slide:|\.element\b|prettier-ignore|markdownlint-|lint (disable|enable|ignore))/;
 
 /** Whether only a slide program has this key. */
 export function isDeckKey(key: string): boolean {
   return (MARP.test(key) || SLIDEV.test(key)) && !COMMON.includes(key);
+}
+
+/** Whether these settings keep their slide from being shown, as Slidev's `hide` and `disabled` do. */
+export function hidesSlide(settings: readonly Pick<Line, 'text'>[]): boolean {
+  return settings.some(({ text }) => HIDING_SETTING.test(text));
 }
 
 /** The outermost keys of some YAML, each with its line. */

@@ -70,6 +70,16 @@ function isOurs(key: string, { text }: Line): boolean {
   );
 }
 
+/** The rule of near-miss.ts for settings: without their two rules, they would be the opening caption. */
+export function checkOpening({ sections: [opening] }: Outline, findings: Findings): void {
+  const text = opening?.text.normalize('NFKC') ?? '';
+  const [, key = '', value] = /^[^\p{L}]*([a-z][\w.]*) *[:=] *(\d|true|false)?/u.exec(text) ?? [];
+  // An opening may well begin with “kafka: a log” or with a setting that it goes on to explain.
+  const isSetting = value !== undefined && looksLikeSetting(key) && !/[.!?。]$/.test(text);
+  if (opening !== undefined && (key === 'title' || isSetting))
+    findings.add(errorAt(opening.line, t().settingOnSlide));
+}
+
 /** A Try it's settings change the lesson's, unless they name a base of their own. */
 export function withInherited(settings: Node, head: Node): Node {
   return partOf(settings, 'base') ? settings : withParts(head, Object.fromEntries(settings.parts));

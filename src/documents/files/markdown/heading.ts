@@ -16,11 +16,13 @@ export interface Heading {
   readonly pictures: Inline['pictures'];
 }
 
+export const SLIDE_CLASSES = SLIDE_KINDS.map(classOf);
+
 const CLASSES = /(?<=^| )\.[\w-]+(?= |$)/g;
 
 export function headingOf(whole: string, options: InlineOptions): Heading {
   const text = whole.slice(0, 10 * LESSON_TEXT_MAX);
-  const start = text.search(/\\?\{(\\?#|\.[a-z][^{]*$|-\\?\}$)/);
+  const start = text.search(/\\?\{ *(\\?#|\.[a-z][^{]*$|-\\?\}$)/);
   const [, inside = ''] = /^\\?\{(.*?)\\?\}$/.exec(text.slice(start)) ?? [];
   const classes: readonly string[] = inside.match(CLASSES) ?? [];
   const slide = SLIDE_KINDS.find((kind) => classes.includes(classOf(kind))) ?? null;

@@ -14,8 +14,11 @@ export type Addition =
       readonly name: string;
       readonly isBefore: boolean;
     }
-  /** `step` is the end of the cursor's step, `next` a new step after it, and `ending` the end of the last one. */
-  | { readonly into: 'step' | 'next' | 'ending'; readonly text: string };
+  /**
+   * `step` is the end of the cursor's step, `next` a new step after it, and `ending` the end of the last one. So is `takeaway`,
+   * which only moves the cursor if the document has one.
+   */
+  | { readonly into: 'step' | 'next' | 'ending' | 'takeaway'; readonly text: string };
 
 export interface Insertion {
   /** The text is added at the end of this line, or with 0 at the start of the document. */
@@ -31,12 +34,15 @@ const PICTURE_DATA = /^\[.*\]: *data:/;
 export function insertionOf(source: string, cursorLine: number, addition: Addition): Insertion {
   const { lines } = documentLines(source);
   const outline = outlineOf(lines, new Findings());
+  if (addition.into === 'takeaway' && outline.takeaway !== undefined)
+    return { line: outline.takeaway.line, text: '', cursor: 0 };
   const sections = labelled(outline).map(({ section }) => section);
   const atCursor = sections.findLast(({ line }) => line <= cursorLine) ?? sections[0];
   // The opening has no commands, so they go to a first step that is still empty.
   const [start, first] = sections;
   const fillsFirst = addition.into === 'run' && atCursor === start && first?.isEmpty === true;
-  const section = addition.into === 'ending' ? sections.at(-1) : fillsFirst ? first : atCursor;
+  const isEnding = addition.into === 'ending' || addition.into === 'takeaway';
+  const section = isEnding ? sections.at(-1) : fillsFirst ? first : atCursor;
   const textAt = (line: number) => lines.find((each) => each.line === line)?.text.trim() ?? '';
 
   function endOf(own: Section | undefined): number {

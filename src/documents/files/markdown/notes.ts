@@ -12,12 +12,19 @@ export function noteOf(comment: string): string {
   return withoutEntities(own.join('\n').trim());
 }
 
+export function joinedNotes(...notes: readonly string[]): string {
+  return notes.filter(Boolean).join('\n');
+}
+
 export function commentOf(note: string): string {
   const spelled = note
     .replace(/&(?=#?\w+;)/g, '&amp;')
-    .replaceAll('-->', '--&gt;')
+    .replaceAll('<!--', '&lt;!--')
+    .replace(/(?<=[-–—－][ !]?)[>＞》]/g, (mark) => (mark === '>' ? '&gt;' : entityOf(mark)))
     .replace(UNUSUAL, entityOf)
     .replace(/^\s|\s$| (?=\n)/g, entityOf);
-  const text = directivesIn(spelled) === null ? spelled : spelled.replace(/^./u, entityOf);
-  return text.includes('\n') ? `<!--\n${text}\n-->` : `<!-- ${text} -->`;
+  // A note must not read as another program's directive.
+  const text = spelled.replace(/^(?= *_?(class|hide|hidden|disabled)["']? *[:：])./gimu, entityOf);
+  const own = directivesIn(text) === null ? text : text.replace(/^./u, entityOf);
+  return own.includes('\n') ? `<!--\n${own}\n-->` : `<!-- ${own} -->`;
 }

@@ -10,6 +10,7 @@ import { likelyName, matchingName } from '../names';
 import { normalize } from '../normalize';
 import { BULLET } from './blocks';
 import t from '#texts/markdown-errors';
+import { isPublic } from './private-text';
 import { plainText } from './prose';
 import { joined } from './spans';
 import { jsonOf, readValidLine } from './read-line';
@@ -22,6 +23,8 @@ const { question: questionSchema } = LESSON_PARTS;
 const CORRECTS = /\s+corrects=(\S+)$/;
 /** A colon in quotes is part of the answer. */
 const CHOICE = /^((?:"(?:[^"\\]|\\.)*"|“[^”]*”|[^:：])*)(?:[:：]([^]*))?$/;
+/** A mark, and then only an answer before a colon or the end of the line. */
+const ALMOST_CHOICE = /^[-+•·・–—] ?\w+(, ?\w+)*(:|$)/;
 const ASSUMES = /\n *assumes *[:：]/i;
 const ANSWER_WORDS = [
   ...ERROR_CODES,
@@ -84,6 +87,11 @@ export function readChoices({ line, lines }: Fence, about: Probe) {
         line: each.line,
         text: text.replace(marker, '').replace(/^\[[ xX]\] (?=[^:])/, ''),
       });
+    else if (
+      ALMOST_CHOICE.test(text.normalize('NFKC')) &&
+      each.text.search(/\S/) <= first.search(/\S/)
+    )
+      throw errorAt(each.line, t().almostChoice);
     else if (text !== '') items.splice(-1, 1, { ...last, text: `${last.text}\n${text}`.trim() });
   }
   const [ask, ...listed] = items;
@@ -149,7 +157,8 @@ export function writePrediction(question: Question): { info: string; lines: read
     line: 1,
     lines: texts.map((text) => ({ text, line: 1 })),
   } as const;
-  const isPlain = !/[^\S ]|[\u0085\u200b\u2060`]/.test([info, ...texts].join(' '));
+  const all = [info, ...texts].join(' ');
+  const isPlain = !/[^\S ]|[\u0085\u200b\u2060`]/.test(all) && isPublic(all);
   const read = () =>
     validate(
       questionSchema,

@@ -6,6 +6,7 @@ import type { Spans } from '#documents/lessons/scenario';
 import { plainOf } from '#documents/lessons/slide';
 import t from '#texts/markdown-errors';
 import { startsBlock } from './blocks';
+import { isPublic } from './private-text';
 import { inlineOf } from './spans';
 
 /** The characters that a reader of documents would change. */
@@ -16,7 +17,11 @@ const MARKS = { strong: '**', emphasis: '*' };
 const SPELLINGS: readonly ((text: string) => string)[] = [
   (text) => text,
   (text) => text.replace(/[\\*_`<[\]&~]/g, '\\$&'),
-  (text) => text.replace(/[!-/:-@[-`{-~]/g, '\\$&'),
+  // With a backslash, `<!--` would be what a word processor makes of a comment.
+  (text) =>
+    text.replace(/[!-/:-@[-`{-~＜《]/g, (mark) =>
+      /[<＜《]/.test(mark) ? entityOf(mark) : `\\${mark}`,
+    ),
 ];
 
 /** The text without its emphasis, links and pictures. HTML stays as it is written. Throws InputError. */
@@ -46,8 +51,7 @@ export function markdownOfSpans(
     return withoutBlockStart(line.replace(/^ | $|(?<= ) |\n/g, entityOf));
   });
   // A comment or a line of tags is taken out before the line is read.
-  const isText = (line: string) =>
-    !/<!--|^<[a-z/]/i.test(line.replace(/\\.|`[^`]*`/g, '_')) && !startsBlock(line);
+  const isText = (line: string) => isPublic(line) && !/^<[a-z/]/i.test(line) && !startsBlock(line);
   const readsBack = (line: string) =>
     [false, true].every((dropsTags) => isEqual(inlineOf(line, { dropsTags }).spans, spans));
   return lines.find((line) => isText(line) && fits(line) && readsBack(line)) ?? lines.at(-1) ?? '';

@@ -18,8 +18,8 @@ import {
 } from './line-shape';
 import t from '#texts/markdown-errors';
 import { quantityOf } from './quantity';
-import { unknownName } from './unknown-name';
-import { argumentsOf, type Arguments, type Items, type Named, type Word } from './words';
+import { isNearMiss, unknownName } from './unknown-name';
+import { argumentsOf, wordsIn, type Arguments, type Items, type Named, type Word } from './words';
 
 export interface LineOptions {
   /** The words that came before, for messages. */
@@ -97,16 +97,7 @@ function takeObject(
   const fields = lineFieldsOf(schema, tag ?? null, given);
   const usage = `${start} ${usageOf(fields)}`.trim();
   const names = fields.map(({ name }) => lineName(name));
-  // In `produce a acks 1`, these would be two more records.
-  const bareName = args.unnamed
-    .slice(0, -1)
-    .find(
-      ({ text, isQuoted }) =>
-        !isQuoted &&
-        text !== 'broker' &&
-        fields.some((field) => !field.isUnnamed && field.name === text),
-    );
-  if (bareName !== undefined) throw new InputError('', t().noEqualsSign(bareName.text));
+  checkWords(fields, args.unnamed);
   const named = takeNamed(fields, args);
   const object: Record<string, unknown> = tag === undefined ? {} : { [tag]: given[tag] };
   for (const field of fields) {
@@ -122,6 +113,50 @@ function takeObject(
     if (value !== undefined && (name in given || !(name in named))) object[name] = value;
   }
   return { object: { ...object, ...named }, usage, names };
+}
+
+/**
+ * The rule of near-miss.ts for a line. Where any word is a value, as in `produce a acks:1`, a word without quotes must not spell
+ * an option, or be only punctuation. Throws InputError.
+ */
+function checkWords(fields: readonly Field[], words: readonly Word[]): void {
+  const takesAnyWord = fields.some(
+    ({ schema, isUnnamed }) =>
+      isUnnamed && [schema, itemOf(schema)].some((each) => bare(each) === recordValue),
+  );
+  const options = fields.filter((field) => !field.isUnnamed && !field.isNested);
+  for (const [at, { text, isQuoted }] of words.entries()) {
+    if (isQuoted) continue;
+    const hasValue = at < words.length - 1;
+    const [first = '', ...others] = wordsIn(text);
+    const option = options.find(({ name }) => {
+      // In `crash broker 1`, the word only introduces the number.
+      if (!takesAnyWord) return name === text && name !== 'broker' && hasValue;
+      const own = foldName(lineName(name));
+      const value = [first, ...others].join('').slice(own.length);
+      const isJoined = /^.+[:=]/.test(text.normalize('NFKC'));
+      if (isJoined || (/^(\d+|all)$/.test(words[at + 1]?.text ?? '') && others.length === 0))
+        return isNearMiss(first, [own]);
+      return (
+        first.startsWith(own) &&
+        (value === '' ? hasValue || first !== text : /^(\d+|all)$/.test(value))
+      );
+    });
+    if (option !== undefined) {
+      const name = lineName(option.name);
+      throw new InputError(
+        '',
+        takesAnyWord ? t().optionAsValue(text.slice(0, 40), name) : t().noEqualsSign(name),
+      );
+    }
+    if (takesAnyWord && /^([\p{P}<>|+]+$|[/;*-]{2})/u.test(text))
+      throw new InputError('', t().marksAsValue(text.slice(0, 40)));
+  }
+}
+
+function itemOf(schema: v.GenericSchema): v.GenericSchema {
+  const shape = shapeOf(bare(schema));
+  return shape.type === 'array' ? shape.item : schema;
 }
 
 /** Takes the first words if they spell a name, as `failZone`, `fail-zone` and `fail zone` do. */
@@ -252,6 +287,9 @@ function valueOf(name: string, schema: v.GenericSchema, { words, hasBrackets }: 
     return words.map((each) => valueOf(name, inner, { words: [each], hasBrackets: false }));
   if (word === undefined || words.length > 1)
     throw new InputError('', t().needsOneValue(lineName(name)));
+  // A request can carry any acks, so that a lesson can show its rejection, but a word is more likely a slip.
+  if (name === 'acks' && !/^(-?\d*|all)$/i.test(plain))
+    throw unknownName('choice', plain, ['0', '1', 'all']);
   if (plain === '' || shape.type === 'string') return word.text;
   if (/^-?\d[\d_]*$/.test(plain)) return Number(plain.replaceAll('_', ''));
   if (/^(true|false)$/i.test(plain) && v.is(inner, true)) return booleanOf(plain);

@@ -10,12 +10,19 @@ import { readField } from '../normalize';
 import type { Source } from '../read-file';
 import { documentLines, type DocumentLines } from './document-lines';
 import { Findings } from './findings';
-import { configIn, HEAD_FIELDS, headOf, modelIdOf, withInherited } from './front-matter';
+import {
+  checkOpening,
+  configIn,
+  HEAD_FIELDS,
+  headOf,
+  modelIdOf,
+  withInherited,
+} from './front-matter';
 import { Pictures } from './pictures';
 import { outlineOf, type Outline } from './sections';
 import { errorAt, FieldLines } from './source-lines';
 import { stepsOf, type StepReading } from './steps';
-import { partOf, readTryIt } from './try-it';
+import { partOf, readTryIt, withParts } from './try-it';
 import type { Fence } from './verbatim';
 import { fieldOfNode, readYaml, type Node } from './yaml';
 
@@ -33,17 +40,23 @@ export interface Document {
   readonly notice: string | null;
 }
 
+/** What the lessons of one document share. `base` is that of a Kafka lesson which names none, if that is not today's. */
+type Shared = DocumentLines & { readonly base: string | undefined };
+
 /** Throws a FileError with all the errors of the document. */
-export function readMarkdown({ text, name }: Source): Document {
+export function readMarkdown({ text, name }: Source, base?: string): Document {
   const [lines, findings] = [new FieldLines(), new Findings()];
-  const source = documentLines(text);
+  const source = { ...documentLines(text), base };
   const read = findings.attempt(lines, () => {
     const outline = outlineOf(source.lines, findings);
-    const lessons = outline.carried.flatMap(
-      (fence, at) =>
-        carriedIn(fence, `lessons[${at}]`, { ...source, lines: fence.lines }, lines, findings) ??
-        [],
-    );
+    const ids = new Set<string>();
+    const lessons = outline.carried.flatMap((fence, at) => {
+      const own = { ...source, lines: fence.lines };
+      const lesson = carriedIn(fence, `lessons[${at}]`, own, lines, findings);
+      if (lesson !== undefined && ids.size === ids.add(lesson.id.toLowerCase()).size)
+        findings.add(errorAt(fence.line, t().carriedTwice(lesson.id)));
+      return lesson ?? [];
+    });
     const fields = lessonFields(outline, source, lessons, lines, findings);
     return { outline, lesson: readLesson(fields, name, MARKDOWN_VERSION) };
   });
@@ -56,7 +69,7 @@ export function readMarkdown({ text, name }: Source): Document {
 function carriedIn(
   fence: Fence,
   path: string,
-  source: DocumentLines,
+  source: Shared,
   outerLines: FieldLines,
   findings: Findings,
 ): Scenario | undefined {
@@ -80,7 +93,7 @@ function carriedIn(
 
 function lessonFields(
   outline: Outline,
-  { dataUrls }: DocumentLines,
+  { dataUrls, base }: Shared,
   lessons: readonly Scenario[],
   lines: FieldLines,
   findings: Findings,
@@ -97,8 +110,13 @@ function lessonFields(
     const value = findings.attempt(lines, () => fieldOfNode(entries[field], node, field, reading));
     return value === undefined ? [] : [[field, value] as const];
   });
-  const config = findings.attempt(lines, () => configIn(head, reading, findings)) ?? {};
+  const settings =
+    base === undefined || modelId !== 'kafka' || (partOf(head, 'base') ?? partOf(head, 'config'))
+      ? head
+      : withParts(head, { base: { line: head.line, value: base, parts: new Map() } });
+  const config = findings.attempt(lines, () => configIn(settings, reading, findings)) ?? {};
   const story = stepsOf(outline, reading);
+  checkOpening(outline, findings);
   // A new document has no commands yet, but names its configuration.
   const isIntended =
     outline.sections.find(({ slide, plays, fields }) => slide ?? plays ?? fields) ??
@@ -114,7 +132,7 @@ function lessonFields(
     config,
     ...story,
     ...Object.fromEntries(own),
-    ...findings.attempt(lines, () => tryItOf(outline, head, reading)),
+    ...findings.attempt(lines, () => tryItOf(outline, settings, reading)),
     ...findings.attempt(lines, () => conclusionOf(outline, head, reading)),
     ...(pictures.byName.size > 0 && { pictures: Object.fromEntries(pictures.byName) }),
     ...(lessons.length > 0 && { lessons }),

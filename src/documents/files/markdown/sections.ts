@@ -6,12 +6,13 @@ import { plainOf, type SlideKind } from '#documents/lessons/slide';
 import t from '#texts/markdown-errors';
 import { blocksOf, type Block } from './blocks';
 import type { SourceLine } from './document-lines';
-import { FIELDS_BLOCK, isCode, misnamed, nameOf, SINGLE_BLOCKS } from './fence-names';
+import { FIELDS_BLOCK, isCode, nameOf, SINGLE_BLOCKS } from './fence-names';
 import type { Findings } from './findings';
 import { directivesIn } from './foreign-keys';
 import { groupsByHeading, groupsOfDeck } from './groups';
 import { headingOf, type Heading } from './heading';
-import { noteOf } from './notes';
+import { nearMissesIn } from './near-miss';
+import { joinedNotes, noteOf } from './notes';
 import { isRemote } from './pictures';
 import { captionOf, pictureBlocks, slideBlocks } from './shown';
 import { errorAt, type Line } from './source-lines';
@@ -39,6 +40,8 @@ export interface Section {
 
 export interface Outline {
   readonly frontMatter: readonly Line[];
+  /** The notes in the front matter, which belong to the opening. */
+  readonly headNotes: string;
   /** Whether rules separate its steps, and not headings. */
   readonly isRuled: boolean;
   /** The line at which each group of blocks begins, also one whose heading only introduces the ending. */
@@ -67,14 +70,21 @@ export function outlineOf(lines: readonly SourceLine[], findings: Findings): Out
   const { frontMatter, blocks: all, isDeck, links, definitions } = blocksOf(lines);
   const options = { links, dropsTags: isDeck };
   const fences = all.filter((block) => block.kind === 'fence');
-  for (const error of fences.flatMap((fence) => misnamed(fence) ?? [])) findings.add(error);
+  for (const error of nearMissesIn(all, lines)) findings.add(error);
   const textOf = (text: string) => plainOf(inlineOf(text, options).spans);
   // Only the last takeaway ends the lesson, and any other is a quotation.
   const last = all
     .filter((block) => block.kind === 'takeaway')
     .findLast(({ text }) => textOf(text).length <= LESSON_TEXT_MAX);
   let takeaway = last && { line: last.line, text: textOf(last.text) };
+  const isInHead = (block: Block) =>
+    block.line <= (frontMatter.at(-1)?.line ?? 0) && block.line >= (frontMatter[0]?.line ?? 0) - 1;
   const blocks = all.flatMap((block): Block | [] => {
+    if (block.kind === 'hidden' || block.kind === 'foreignNote') {
+      findings.leaveOut(block.kind === 'hidden' ? 'hidden' : 'notes', String(block.line));
+      return [];
+    }
+    if (block.kind === 'comment' && isInHead(block)) return [];
     if (block.kind === 'markup') findings.leaveOut('markup', block.text);
     if (block.kind === 'takeaway' && block !== last)
       return { kind: 'quote', line: block.line, text: block.whole };
@@ -93,14 +103,16 @@ export function outlineOf(lines: readonly SourceLine[], findings: Findings): Out
     const section = sectionOf(group, usualSlide, options, findings);
     const text = takeaway === undefined && !isDeck ? takeawayIn(section) : null;
     const previous = sections.at(-1);
-    if (text !== null && previous !== undefined) {
-      takeaway = { line: section.line, text };
-      const notes = [previous.notes, section.notes].filter(Boolean).join('\n');
-      sections.splice(-1, 1, { ...previous, notes });
-    } else if (!onlyIntroduces(section, group)) sections.push(section);
+    if (previous === undefined || (text === null && !onlyIntroduces(section, group))) {
+      sections.push(section);
+      continue;
+    }
+    if (text !== null) takeaway = { line: section.line, text };
+    sections.splice(-1, 1, { ...previous, notes: joinedNotes(previous.notes, section.notes) });
   }
   return {
     frontMatter,
+    headNotes: notesIn(all.filter(isInHead)),
     isRuled: blocks.some(({ kind }) => kind === 'rule' || kind === 'slideSettings'),
     starts: groups.flatMap(([first]) => first?.line ?? []),
     slideSettings: all.flatMap((block) => (block.kind === 'slideSettings' ? [block.lines] : [])),
@@ -183,24 +195,29 @@ function sectionOf(
     fences.some(isCode);
   const slide = isPlayed ? null : (heading?.slide ?? usualSlide ?? (needsSlide ? 'plain' : null));
   const shown = slide === null ? caption : { text: '', blocks: slideBlocks(body, options) };
-  const notes = body.flatMap((block) => (block.kind === 'comment' ? noteOf(block.text) : []));
   const hasWords =
     caption.text !== '' ||
     caption.blocks.some(({ of }) => of !== 'picture') ||
-    body.some(({ kind }) => kind === 'comment' || kind === 'markup');
+    body.some((block) => (block.kind === 'comment' ? !block.isInBlock : block.kind === 'markup'));
   return {
     line,
     ...(heading && { heading }),
     text: shown.text,
     blocks: [...pictureBlocks(heading?.pictures ?? []), ...shown.blocks],
     slide,
-    notes: notes.join('\n'),
+    notes: notesIn(body),
     isEmpty: !hasWords && !needsSlide && run.length === 0 && !(predict ?? plays ?? fields),
     run,
     ...(predict && { predict }),
     ...(plays && { plays }),
     ...(fields && { fields }),
   };
+}
+
+function notesIn(blocks: readonly Block[]): string {
+  return joinedNotes(
+    ...blocks.map((block) => (block.kind === 'comment' ? noteOf(block.text) : '')),
+  );
 }
 
 /** The first fence with one of these names. A second one is an error with this reason. */

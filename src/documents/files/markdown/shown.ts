@@ -81,6 +81,8 @@ function shownOf(block: Block, options: InlineOptions): readonly ShownBlock[] {
     case 'fence':
       return isCode(block) ? codeOf(block) : [];
     case 'comment':
+    case 'foreignNote':
+    case 'hidden':
     case 'markup':
     case 'rule':
     case 'slideSettings':

@@ -1,4 +1,5 @@
 /** Reads a line of Markdown as text in styles. It keeps no markup. */
+import { decodeHTMLStrict } from 'entities/decode';
 import { Lexer, Tokenizer, type Links, type MarkedToken, type Token, type Tokens } from 'marked';
 import { BLOCK_TEXT_MAX, LESSON_LIST_MAX } from '#documents/lessons/lesson-limits';
 import type { Spans } from '#documents/lessons/scenario';
@@ -24,14 +25,10 @@ export interface InlineOptions {
 /** A text that is longer or has more marks keeps them, because the time for emphasis and links grows faster than the square. */
 const SPELLING_MAX = BLOCK_TEXT_MAX;
 const MARKS_MAX = 200;
-const ENTITIES = new Map(
-  Object.entries({
-    ...{ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ', copy: '©', times: '×' },
-    ...{ ndash: '–', mdash: '—', hellip: '…', middot: '·', larr: '←', rarr: '→' },
-  }),
-);
 const HAN = '[\\p{Script=Han}\\u3001-\\u303f\\uff00-\\uffef]';
 const BREAK_IN_HAN = new RegExp(`(?<=${HAN})\\n(?=${HAN})`, 'gu');
+/** A script or a style, unless it is code or is escaped. */
+const NEVER_SHOWN = /(\\.|`[^`]*`)|<(script|style)[ >][^<]*<\/\2>/gi;
 const LEADING_TAG = new RegExp(`^${TAG.source}`, 'i');
 
 class InlineTokenizer extends Tokenizer {
@@ -47,16 +44,21 @@ export function joined(lines: string): string {
   return lines.replace(BREAK_IN_HAN, '').replaceAll('\n', ' ');
 }
 
+/** A number stands for its own code point, also for a control character, which HTML would replace. */
 export function withoutEntities(text: string): string {
-  return text.replace(/&(#x?)?(\w{1,7});/g, (entity, numeric: string | undefined, name: string) => {
-    if (numeric === undefined) return ENTITIES.get(name) ?? entity;
-    const code = Number(numeric === '#' ? name : `0x${name}`);
-    return code <= 0x10ffff ? String.fromCodePoint(code) : entity;
-  });
+  return text.replace(
+    /&(#x?)?(\w{1,31});/g,
+    (entity, numeric: string | undefined, name: string) => {
+      if (numeric === undefined) return name === 'nbsp' ? ' ' : decodeHTMLStrict(entity);
+      const code = Number(numeric === '#' ? name : `0x${name}`);
+      return code <= 0x10ffff ? String.fromCodePoint(code) : entity;
+    },
+  );
 }
 
 export function inlineOf(markdown: string, { links, dropsTags }: InlineOptions = {}): Inline {
-  const line = joined(markdown.replaceAll('\\\n', '\n')).replace(/ {2,}/g, ' ').trim();
+  const shown = dropsTags ? markdown.replace(NEVER_SHOWN, '$1') : markdown;
+  const line = joined(shown.replaceAll('\\\n', '\n')).replace(/ {2,}/g, ' ').trim();
   const route = /^<(#\/[^\s<>]*)>$/.exec(line)?.[1];
   if (route !== undefined) return { spans: [{ text: route }], pictures: [], href: route };
   const isHuge = line.length > SPELLING_MAX || line.replace(/\\.|[^*_~[]/g, '').length > MARKS_MAX;
@@ -85,6 +87,7 @@ export function inlineOf(markdown: string, { links, dropsTags }: InlineOptions =
         pictures.push(...[pictureOfTag(token.raw)].filter((picture) => picture !== null));
         hasGaps = true;
         if (/^<(br|\/(p|div|li|t[dh]))\b/i.test(token.raw)) add(' ', style);
+        if (/^<sup>/i.test(token.raw)) add('^', style);
       }
       // A tilde means “about” more often than it strikes out.
       else if (token.type === 'del' || token.type === 'html') add(token.raw, style);

@@ -11,6 +11,7 @@ import { trimmed } from './document-lines';
 import { nameOf } from './fence-names';
 import type { Findings } from './findings';
 import { slugOf } from './heading';
+import { joinedNotes } from './notes';
 import type { Pictures } from './pictures';
 import { readPlays } from './plays';
 import { jsonOf, readValidLine } from './read-line';
@@ -117,8 +118,11 @@ export function stepsOf(outline: Outline, reading: StepReading) {
     if (label === null && (text + notes !== '' || blocks.some(({ of }) => of !== 'picture')))
       findings.add(errorAt(line, t().textWithoutStep));
     addCommands(section, at > 0 && label !== null);
-    if (at === 0) start = stepOf(section, label ?? 'start', 'start');
-    else if (label !== null)
+    if (at === 0) {
+      const above = outline.sections.slice(0, outline.sections.indexOf(section));
+      const all = joinedNotes(outline.headNotes, ...above.map((each) => each.notes), notes);
+      start = stepOf({ ...section, notes: all }, label ?? 'start', 'start');
+    } else if (label !== null)
       change({ beat: stepOf(section, label, `steps[${entries.length - 1}].beat`) });
   }
   return { start, steps: entries, checks, breaks };

@@ -1,11 +1,14 @@
 /**
- * Takes out of a document what is not read as Markdown: front matter, fences, comments and lines of HTML. CommonMark's
+ * Takes out of a document what is not read as Markdown: what is private, front matter, fences and lines of HTML. CommonMark's
  * rules for these would let a `<div>` or a list swallow a `run` block, and would not find a fence that ends a line.
  */
 import t from '#texts/markdown-errors';
-import { closes, FENCE, HEADING, indentOf, RULE, trimmed, type SourceLine } from './document-lines';
-import { isDeckKey, keysIn } from './foreign-keys';
+import { FENCE, HEADING, indentOf, RULE, trimmed, type SourceLine } from './document-lines';
+import { fencedLines, fenceOf } from './fences';
+import { hidesSlide, isDeckKey, keysIn } from './foreign-keys';
+import { hiddenSelectorsIn } from './hiding';
 import { picturesOfTags, TAG } from './html';
+import { splitPrivate, type PrivatePart } from './private-text';
 import { errorAt, type Line } from './source-lines';
 
 export interface Fence {
@@ -13,33 +16,34 @@ export interface Fence {
   readonly line: number;
   /** What follows the opening backticks, such as `predict isr`. */
   readonly info: string;
+  /** Whether it is a block such as `run`, which an author types and nobody is shown. */
+  readonly isOwn: boolean;
   readonly indent: number;
   readonly lines: readonly SourceLine[];
 }
 
-/** `markup` is left out, and its text is what a notice calls it. */
+/** `markup` is left out, and its text is what a notice calls it. A `foreignNote` tells the notice where a text has become a comment. */
 export type Verbatim =
   | Fence
-  | ({ readonly kind: 'comment' } & Line)
-  | ({ readonly kind: 'markup' } & Line)
+  | PrivatePart
+  | { readonly kind: 'foreignNote'; readonly line: number }
+  | ({ readonly kind: 'markup'; readonly hidesSlide?: boolean } & Line)
   | { readonly kind: 'slideSettings'; readonly line: number; readonly lines: readonly Line[] };
 
-/** The blocks of a lesson's own, whose last line a chat program may end with the fence. */
-const OWN_INFO = /^(run|predict|replay|include|try\d?|challenge|course)\b/i;
 const TAGS = new RegExp(`^(?:${TAG.source} *)+$`, 'i');
 /** Slidev's slots and imported snippets. */
 const SLIDEV_LINE = /^(::[\w-]+::$|<<< )/;
-/** Each comment copies the rest of its line, so any further ones stay text. */
-const LINE_COMMENTS_MAX = 50;
 const TAG_LINES_MAX = 20;
 const TAGS_LENGTH_MAX = 2_000;
 
 /** `prose` has the other lines, and an empty line for each that was taken out. Throws FileError for a block that never ends. */
 export function splitVerbatim(document: readonly SourceLine[]) {
-  const lines = [...document];
+  const { lines, parts: privateParts } = splitPrivate(document);
   const parts: Verbatim[] = [];
   const unclosed = new Set<string>();
-  let frontMatter: readonly Line[] | null = null;
+  let frontMatter: readonly Line[] = [];
+  /** The line of the rule that begins the front matter. */
+  let headLine: number | null = null;
   /** Notion writes the page's title above everything else. */
   let above: 'nothing' | 'title' | 'more' = 'nothing';
 
@@ -52,11 +56,10 @@ export function splitVerbatim(document: readonly SourceLine[]) {
     for (let at = from; at <= to; at += 1) setText(at, '');
   }
 
-  /** Cuts from a column to the end of a closing mark, and returns what was between them. Null if the mark never comes. */
-  function cut(at: number, column: number, mark: string): string | null {
+  /** Cuts from the start of a line to the end of a closing mark, and returns what was between them. Null if the mark never comes. */
+  function cut(at: number, mark: string): string | null {
     if (unclosed.has(mark)) return null;
-    const first = lines[at]?.text ?? '';
-    const inside = [first.slice(column)];
+    const inside = [lines[at]?.text ?? ''];
     while (inside.at(-1)?.includes(mark) === false && at + inside.length < lines.length)
       inside.push(lines[at + inside.length]?.text ?? '');
     const text = inside.join('\n');
@@ -66,23 +69,17 @@ export function splitVerbatim(document: readonly SourceLine[]) {
       return null;
     }
     blank(at, at + inside.length - 1);
-    setText(at, first.slice(0, column) + text.slice(end + mark.length));
+    setText(at, text.slice(end + mark.length));
     return text.slice(0, end);
   }
 
   function takeHtml(at: number, line: number): void {
     const element = /^<(style|script)[ >]/.exec(trimmed(lines[at]))?.[1];
-    if (element !== undefined && cut(at, 0, `</${element}>`) !== null)
-      parts.push({ kind: 'markup', line, text: `<${element}>` });
-    const opening = /\\.|``.*?``|`[^`]*`|<!--/g;
-    const most = parts.length + LINE_COMMENTS_MAX;
-    while (parts.length < most) {
-      const found = opening.exec(lines[at]?.text ?? '');
-      if (found === null) break;
-      const comment = found[0] === '<!--' ? cut(at, found.index, '-->') : null;
-      if (comment === null) continue;
-      parts.push({ kind: 'comment', line, text: comment.slice('<!--'.length) });
-      opening.lastIndex = found.index;
+    const inside = element === undefined ? null : cut(at, `</${element}>`);
+    if (inside !== null) {
+      // In Marp, a slide is a `section`, and a scoped style applies to its own slide only.
+      const isHiding = /^ *<style scoped/.test(inside) && hiddenSelectorsIn(inside).has('section');
+      parts.push({ kind: 'markup', line, text: `<${element}>`, hidesSlide: isHiding });
     }
     const tags = tagLines(lines, at);
     if (tags.length === 0) return;
@@ -97,19 +94,22 @@ export function splitVerbatim(document: readonly SourceLine[]) {
   for (const [at, { line }] of document.entries()) {
     const text = trimmed(lines[at]);
     if (text === '') continue;
-    const [, fence, info = ''] = FENCE.exec(text) ?? [];
+    const fence = fenceOf(text);
     const end = RULE.test(text) ? endOfSettings(lines, at, above === 'nothing') : null;
-    if (fence !== undefined) {
-      const { inside, last } = fenceAt(lines, at, fence, OWN_INFO.test(info.trim()));
-      const indent = lines[at]?.text.indexOf(fence) ?? 0;
-      parts.push({ kind: 'fence', line, info: info.trim(), indent, lines: inside });
+    if (fence !== null) {
+      const { marks, info, isOwn } = fence;
+      const { inside, last } = fencedLines(lines, at, fence);
+      const indent = lines[at]?.text.indexOf(marks) ?? 0;
+      parts.push({ kind: 'fence', line, info, isOwn, indent, lines: inside });
       blank(at, last);
     } else if (end !== null) {
       const inside = lines.slice(at + 1, end);
       const isHead =
         above === 'nothing' ||
-        (above === 'title' && !keysIn(inside).some(({ text: key }) => isDeckKey(key)));
-      if (isHead) frontMatter = inside;
+        (above === 'title' &&
+          !hidesSlide(inside) &&
+          !keysIn(inside).some(({ text: key }) => isDeckKey(key)));
+      if (isHead) [frontMatter, headLine] = [inside, line];
       else if (/^[a-z_]/.test(trimmed(inside[0])))
         parts.push({ kind: 'slideSettings', line, lines: inside });
       else continue;
@@ -120,7 +120,7 @@ export function splitVerbatim(document: readonly SourceLine[]) {
     }
     above = above === 'nothing' && HEADING.test(text) ? 'title' : 'more';
   }
-  return { frontMatter: frontMatter ?? [], parts, prose: lines };
+  return { frontMatter, headLine, parts: [...parts, ...privateParts], prose: lines };
 }
 
 /** The index of the line that ends the settings below a rule. Null if it is only a rule. */
@@ -137,20 +137,6 @@ function endOfSettings(lines: readonly Line[], rule: number, isLeading: boolean)
   }
   if (isLeading && hasKey) throw errorAt(lines[rule]?.line ?? 1, t().openFrontMatter);
   return null;
-}
-
-function fenceAt(lines: readonly SourceLine[], start: number, fence: string, isOwn: boolean) {
-  for (let last = start + 1; last < lines.length; last += 1) {
-    const line = lines[last];
-    const text = trimmed(line);
-    if (line !== undefined && (isOwn ? text.endsWith(fence) : closes(fence, line))) {
-      const tail = text.replace(/(?<![`~])[`~]+$/, '');
-      const inside = lines.slice(start + 1, last);
-      return { inside: tail === '' ? inside : [...inside, { ...line, text: tail }], last };
-    }
-    if (text.startsWith(fence) && (isOwn || OWN_INFO.test(text.slice(fence.length)))) break;
-  }
-  throw errorAt(lines[start]?.line ?? 1, t().openFence(fence.slice(0, 20)));
 }
 
 /** The lines from this one on that have only tags: one, or those of a tag with many attributes. */

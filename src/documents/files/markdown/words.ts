@@ -1,6 +1,7 @@
 /** The words of a line such as `produce a "b c" acks=1`, before any schema gives them a meaning. */
 import { InputError } from '#base/input/input-error';
 import t from '#texts/markdown-errors';
+import { isPublic } from './private-text';
 
 export interface Word {
   readonly text: string;
@@ -69,9 +70,20 @@ export function spell(text: string, isKey = false): string {
 
 /** JSON on one line, without the characters that a reader of documents would change. */
 export function quoted(value: unknown): string {
-  return JSON.stringify(value).replace(
-    /[^\S ]|[\u0085\u200b\u2060`]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  const escaped = (character: string) =>
+    `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  const json = JSON.stringify(value).replace(/[^\S ]|[\u0085\u200b\u2060`]/g, escaped);
+  return isPublic(json) ? json : json.replace(/[<＜《~]/g, escaped);
+}
+
+/** The words of a text in lower case, without any of its punctuation. */
+export function wordsIn(text: string): readonly string[] {
+  return (
+    text
+      .slice(0, 200)
+      .normalize('NFKC')
+      .toLowerCase()
+      .match(/[\p{L}\p{N}]+/gu) ?? []
   );
 }
 

@@ -7,6 +7,7 @@ import { isObject, type Fields } from '#sim/core/fields';
 import { shapeOf } from '../normalize';
 import { writeCommand } from './commands';
 import { bare, lineFieldsOf, isTime, lineName } from './line-shape';
+import { isPublic } from './private-text';
 import { timeText } from './quantity';
 import { readValidLine } from './read-line';
 import { quoted } from './words';
@@ -75,7 +76,8 @@ function inline(
   const lines = place(text ?? '');
   const isPlain =
     text !== null &&
-    !/[^\S ]|[\p{Cc}\u200b\u2060`*]/u.test(text) &&
+    isPublic(text) &&
+    !/[^\S ]|[\p{Cc}\u200b\u2060`*~]/u.test(text) &&
     readsBack(
       whole,
       () =>

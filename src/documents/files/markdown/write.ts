@@ -52,7 +52,7 @@ export function writeMarkdown(lesson: Scenario): string {
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-function carriedBlock(lesson: Scenario): string {
+export function carriedBlock(lesson: Scenario): string {
   const isPlain = /^[\w.-]+$/.test(lesson.id);
   const text = writeMarkdown(isPlain ? { ...lesson, id: 'lesson' } : lesson);
   return fenced(isPlain ? `lesson ${lesson.id}` : 'lesson', text.trimEnd().split('\n'));
