@@ -137,32 +137,38 @@ describe('the database of 6bab38c', () => {
   });
 });
 
-describe.each([...RELEASES, RELEASE_0_6, RELEASE_0_7])('a branch of a scenario in $commit', (release) => {
-  const heads = Object.entries(release.storage.indexedDB[0]?.stores['keyval'] ?? {})
-    .filter(([key]) => /^run\/[^/]+$/.test(key))
-    .map(([, text]) => JSON.parse(text) as Head);
-  const branches = heads.flatMap(({ runId, forkedFrom }) =>
-    forkedFrom?.runId.includes('@') === true ? { runId, parent: forkedFrom } : [],
-  );
-
-  test.each(branches)('$runId has its captions, and leads to today’s scenario', async (branch) => {
-    const tab = await restored(release);
-    const { run } = await tab.ask({ type: 'openRun', runId: branch.runId, frame: null });
-    const { runId, frame, step } = branch.parent;
-    const parent = await tab.ask({ type: 'openRun', runId, frame });
-    const today = await tab.ask({
-      type: 'openScenario',
-      scenarioId: defined(run.scenarioId),
-      at: 0,
-    });
-    expect(parent).toMatchObject({ frame, run: { runId: today.run.runId } });
-    expect(today.run.family).toContainEqual(
-      expect.objectContaining({ runId: branch.runId, parentId: today.run.runId }),
+describe.each([...RELEASES, RELEASE_0_6, RELEASE_0_7])(
+  'a branch of a scenario in $commit',
+  (release) => {
+    const heads = Object.entries(release.storage.indexedDB[0]?.stores['keyval'] ?? {})
+      .filter(([key]) => /^run\/[^/]+$/.test(key))
+      .map(([, text]) => JSON.parse(text) as Head);
+    const branches = heads.flatMap(({ runId, forkedFrom }) =>
+      forkedFrom?.runId.includes('@') === true ? { runId, parent: forkedFrom } : [],
     );
-    const shared = today.run.steps.filter(({ commandNumber }) => commandNumber <= step);
-    expect(run.steps.slice(0, shared.length)).toEqual(shared);
-  });
-});
+
+    test.each(branches)(
+      '$runId has its captions, and leads to today’s scenario',
+      async (branch) => {
+        const tab = await restored(release);
+        const { run } = await tab.ask({ type: 'openRun', runId: branch.runId, frame: null });
+        const { runId, frame, step } = branch.parent;
+        const parent = await tab.ask({ type: 'openRun', runId, frame });
+        const today = await tab.ask({
+          type: 'openScenario',
+          scenarioId: defined(run.scenarioId),
+          at: 0,
+        });
+        expect(parent).toMatchObject({ frame, run: { runId: today.run.runId } });
+        expect(today.run.family).toContainEqual(
+          expect.objectContaining({ runId: branch.runId, parentId: today.run.runId }),
+        );
+        const shared = today.run.steps.filter(({ commandNumber }) => commandNumber <= step);
+        expect(run.steps.slice(0, shared.length)).toEqual(shared);
+      },
+    );
+  },
+);
 
 describe.each(RELEASES_SINCE_0_2)('the database of $commit', (release) => {
   const { lesson } = release.expected;

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { SLIDE_PICTURE_BYTES_MAX } from '#base/limits';
+import { readShareCode } from '#documents/files/share-code';
 import { violationsInBothThemes } from './axe';
 import { openMenuOf } from './sandbox-controls';
 import { editorOf } from './editor';
@@ -198,7 +199,8 @@ test('a pasted picture gets a short name, and two tabs keep both versions', asyn
 }) => {
   const editor = await newLesson(simulator);
   const other = new SimulatorPage(await page.context().newPage());
-  await other.page.goto(page.url());
+  await other.open('#/teach');
+  await other.page.getByRole('button', { name: 'Edit' }).click();
   await editorOf(other).saved();
   await editor.text.evaluate(async (text) => {
     const canvas = new OffscreenCanvas(3_000, 2_000);
@@ -351,7 +353,7 @@ test('a photo is made upright and small and loses its EXIF block, and a bad file
   expect(stored.map((data) => bytesOf(data).includes('Exif'))).toEqual([false, false]);
 });
 
-test('a text that the browser cannot store is offered as a file, and the page asks before it is left', async ({
+test('a text that the browser cannot store is offered as a file, and the page asks before it is left @rest', async ({
   simulator,
   page,
   browserName,
@@ -372,4 +374,87 @@ test('a text that the browser cannot store is offered as a file, and the page as
   expect(await mayLeave()).toBe(false);
   const file = await savedFile(page, () => editor.button('Download as a file').click());
   expect(file).toContain('Only in this tab.');
+  await editor.button('Done').click();
+  await expect(editor.panel).toBeHidden();
+  expect(await mayLeave()).toBe(false);
+});
+
+test('Share and Export lead to an error instead of sending an older version @rest', async ({
+  simulator,
+  page,
+}) => {
+  const editor = await newLesson(simulator);
+  await editor.type('```run\nproduce a\n```\n\nAcme lost an order.');
+  await editor.line('Acme').click({ clickCount: 3 });
+  await editor.type('A shop lost an order.\n\n## Next\n\n```run\ncrahs 1\n```\n\nThe end.');
+  const dialog = page.getByRole('dialog', { name: 'Correct the text before you share it' });
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(dialog).toContainText('“crahs” is not a command');
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  expect(await editor.source()).toContain('crahs 1');
+
+  await editor.button('Done').click();
+  await page.keyboard.press('v');
+  await dialog.getByRole('button', { name: /^Go to line/ }).click();
+  await expect(editor.text).toBeFocused();
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.insertText('crash 1');
+  // The link waits for what has just been typed.
+  const { text } = await readShareCode((await sharedLink(page)).replace(/.*\//, ''));
+  expect(text).toContain('A shop lost an order.');
+  expect(text).not.toContain('Acme');
+});
+
+test('an input method composes into a note and below a block, and a takeaway is added once @rest', async ({
+  simulator,
+  page,
+  browserName,
+}) => {
+  test.skip(browserName !== 'chromium', 'Only Chromium lets a test drive its input method');
+  const editor = await newLesson(simulator);
+  const browser = await page.context().newCDPSession(page);
+  async function compose(text: string): Promise<void> {
+    for (const typed of ['f', 'fu'])
+      await browser.send('Input.imeSetComposition', {
+        text: typed,
+        selectionStart: typed.length,
+        selectionEnd: typed.length,
+      });
+    await browser.send('Input.insertText', { text });
+    await editor.saved();
+  }
+  await editor.type('```run\nproduce a\n```');
+  await compose('副本');
+  await editor.type('\n\n<!-- Say: -->');
+  await compose('秘密');
+  await editor.add('More', 'The takeaway');
+  await editor.add('More', 'The takeaway');
+  const source = await editor.source();
+  expect(source).toContain('produce a\n```\n副本\n\n<!-- Say:秘密 -->');
+  expect(source.match(/Takeaway/g)).toHaveLength(1);
+});
+
+test('each tab keeps its own editor, which stores a lesson again that the other has deleted @rest', async ({
+  simulator,
+  page,
+}) => {
+  const editor = await newLesson(simulator);
+  const other = new SimulatorPage(await page.context().newPage());
+  await newLesson(other);
+  await page.reload();
+  await editor.saved();
+
+  await other.open('#/teach');
+  const remove = other.page.getByRole('button', { name: 'Delete' });
+  await remove.first().click();
+  await expect(remove).toHaveCount(1);
+  await page.evaluate(() => dispatchEvent(new Event('focus')));
+  await simulator.idle();
+  await editor.type('Still here.');
+  await page.reload();
+  await expect(editor.line('Still here.')).toBeVisible();
+  await other.page.reload();
+  await expect(remove).toHaveCount(2);
+  await other.page.close();
 });

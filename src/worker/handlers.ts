@@ -36,6 +36,7 @@ import { checkFrame } from '#analysis/validation/check-frame';
 import { loaded } from '#analysis/validation/rejection';
 
 // These chunks are loaded on demand, because a lesson's first frame needs none of them.
+const outgoing = () => loaded(import('./outgoing/requests'));
 const lessons = () => loaded(import('./lessons/requests'));
 const editor = () => loaded(import('./editor/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
@@ -194,7 +195,9 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   lessonFromComparison: lazy(async () => (await lessons()).lessonFromComparison),
   newLesson: lazy(async () => (await lessons()).newLesson),
   renameLesson: lazy(async () => (await lessons()).renameLesson),
-  exportMarkdown: lazy(async () => (await lessons()).exportMarkdown),
+  exportMarkdown: lazy(async () => (await loaded(import('./editor/markdown-file'))).exportMarkdown),
+  checkOutgoing: lazy(async () => (await outgoing()).checkOutgoing),
+  outgoingFile: lazy(async () => (await outgoing()).outgoingFile),
   exportLesson: lazy(async () => (await lessons()).exportLesson),
   deleteLesson: lazy(async () => (await lessons()).deleteLesson),
   restoreLesson: lazy(async () => (await lessons()).restoreLesson),

@@ -17,6 +17,8 @@ export interface Failure {
   readonly advice: string;
   /** For an error in a file, the whole message with its line and column. It is shown in place of `field` and `reason`. */
   readonly sentence?: string;
+  /** The line of a user's lesson whose error keeps it from being shared or exported. */
+  readonly mistake?: { readonly lessonId: string; readonly line: number };
   /** Nothing has failed, and the message only informs. */
   readonly isNotice?: true;
   /** Code is missing or out of date, as after a new deployment, so the message offers a reload. */

@@ -9,7 +9,10 @@ type RejectionTexts = ReturnType<typeof rejections>;
 /** A request that cannot be carried out. Simulation catches it and responds with `failed`. */
 export class Rejection extends Error {
   constructor(
-    readonly of: Pick<Failure, 'kind' | 'field' | 'needsReload' | 'isRunClosed' | 'unopenedRunId'>,
+    readonly of: Pick<
+      Failure,
+      'kind' | 'field' | 'needsReload' | 'isRunClosed' | 'unopenedRunId' | 'mistake'
+    >,
     readonly describe: (t: RejectionTexts) => Pick<Failure, 'reason' | 'advice' | 'sentence'>,
   ) {
     super(`${of.kind} ${of.field ?? ''}`);

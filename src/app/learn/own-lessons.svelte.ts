@@ -2,6 +2,7 @@ import { untrack } from 'svelte';
 import type { OwnLessons } from '#worker/protocol/lessons';
 import { isOwn } from '#worker/protocol/run-kind';
 import type { RunContext } from '../run/context';
+import { setUnstored } from '../write/editor/unstored';
 import t from '#texts/my-lessons';
 
 /** The user's lessons, and what can be done to them in their list. */
@@ -45,6 +46,7 @@ export class OwnLessonList {
         await session.open({ type: 'openScenario', scenarioId, at: 0 });
       }
       const { text } = await session.request({ type: 'deleteLesson', id });
+      setUnstored(id, false);
       const restore = async (): Promise<void> => {
         await session.request({ type: 'restoreLesson', id, text });
         notify(t().restored(title));

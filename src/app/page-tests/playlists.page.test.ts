@@ -64,7 +64,7 @@ async function linkTo(items: readonly PlaylistItem[]): Promise<string> {
 /** Expects the editor to be on the user's only lesson, and returns that lesson's file after a reload. */
 async function editedDocument(title: string): Promise<string> {
   await expect.poll(() => location.hash).toMatch(/^#\/kafka\/my-/);
-  expect(localStorage.getItem('isrscope.editor')).toBe(location.hash.split('/')[2]);
+  expect(sessionStorage.getItem('isrscope.editor')).toBe(location.hash.split('/')[2]);
   await load('#/teach');
   const list = await find('my-lessons');
   await expect.poll(() => [...list.querySelectorAll('b')].map(textOf)).toEqual([title]);

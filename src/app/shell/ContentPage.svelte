@@ -58,12 +58,14 @@
       >
         {#snippet exportDialog(info: ComparisonInfo, onclose: () => void)}
           <ChunkOutlet chunk={exportChunk}>
-            {#snippet children({ ExportDialog, comparisonToExport }: ExportChunk)}
-              <ExportDialog
-                subject={comparisonToExport(session, { route, source }, info)}
-                first="video"
-                {onclose}
-              />
+            {#snippet children({ ExportDialog, WhenSendable, comparisonToExport }: ExportChunk)}
+              <WhenSendable subject={{ comparison: source }} {onclose}>
+                <ExportDialog
+                  subject={comparisonToExport(session, { route, source }, info)}
+                  first="video"
+                  {onclose}
+                />
+              </WhenSendable>
             {/snippet}
           </ChunkOutlet>
         {/snippet}

@@ -13,6 +13,8 @@
   import LegendDialog from './LegendDialog.svelte';
   import EmbedDialog from '../show/embed/EmbedDialog.svelte';
   import LinkDialog from '../show/share/LinkDialog.svelte';
+  import UnsendableDialog from '../show/share/UnsendableDialog.svelte';
+  import WhenSendable from '../show/share/WhenSendable.svelte';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
@@ -65,12 +67,16 @@
           {#if typeof subject === 'string'}
             <Dialog title={t().exportTitle} onclose={dialogs.close}><p>{subject}</p></Dialog>
           {:else}
-            <ExportDialog {subject} first={format} onclose={dialogs.close} />
+            <WhenSendable subject={subject.cues} onclose={dialogs.close}>
+              <ExportDialog {subject} first={format} onclose={dialogs.close} />
+            </WhenSendable>
           {/if}
         {/await}
       {:else if session.run !== null}
         {const subject = $derived(runToExport(session, session.run, narrative.step))}
-        <ExportDialog {subject} first={format} onclose={dialogs.close} />
+        <WhenSendable subject={subject.cues} onclose={dialogs.close}>
+          <ExportDialog {subject} first={format} onclose={dialogs.close} />
+        </WhenSendable>
       {/if}
     {/snippet}
     {#snippet failed()}
@@ -99,7 +105,11 @@
 {:else if dialog?.kind === 'configuration' && session.run !== null}
   <ConfigDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'embed' && session.run !== null}
-  <EmbedDialog run={session.run} onclose={dialogs.close} />
+  <WhenSendable subject={{ runId: session.run.runId }} onclose={dialogs.close}>
+    <EmbedDialog run={session.run} onclose={dialogs.close} />
+  </WhenSendable>
+{:else if dialog?.kind === 'unsendable'}
+  <UnsendableDialog reason={dialog.reason} mistake={dialog.mistake} onclose={dialogs.close} />
 {:else if dialog?.kind === 'command' && session.run !== null && session.moment !== null}
   <CommandDialog
     modelId={session.run.modelId}

@@ -1,3 +1,4 @@
+import type { Failure } from '#analysis/reports/index';
 import type { CommandType } from '#sim/core/command';
 import type { ExportFormat } from '#documents/files/export-formats';
 
@@ -18,6 +19,8 @@ export type DialogRequest =
       readonly talkId?: string;
     }
   | { readonly kind: 'embed' }
+  /** Why a link was not made. */
+  | ({ readonly kind: 'unsendable' } & Pick<Failure, 'reason'> & Required<Pick<Failure, 'mistake'>>)
   /** A link that the browser did not let the page copy. */
   | {
       readonly kind: 'link';

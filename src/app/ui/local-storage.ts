@@ -3,9 +3,13 @@ import { ownName } from '#base/input/this-file';
 
 let isDisabled = false;
 
+/** What is kept for a tab survives its reloads, and no other tab sees it. */
+type Scope = 'browser' | 'tab';
+
 /** Throws if the browser blocks storage. */
-function opened(): Storage | null {
-  return isDisabled ? null : localStorage;
+function opened(scope: Scope = 'browser'): Storage | null {
+  if (isDisabled) return null;
+  return scope === 'tab' ? sessionStorage : localStorage;
 }
 
 /** From now on nothing is read or kept here: for a page inside another one, before anything else asks. */
@@ -14,28 +18,28 @@ export function disableStorage(): void {
 }
 
 /** What is kept under a name; null: nothing, or the browser refuses. */
-export function readSaved(name: string): string | null {
+export function readSaved(name: string, scope?: Scope): string | null {
   try {
-    return opened()?.getItem(ownName(name)) ?? null;
+    return opened(scope)?.getItem(ownName(name)) ?? null;
   } catch {
     return null;
   }
 }
 
 /** Keeps a text under a name. False where the browser refused. */
-export function writeSaved(name: string, text: string): boolean {
+export function writeSaved(name: string, text: string, scope?: Scope): boolean {
   try {
-    opened()?.setItem(ownName(name), text);
-    return opened() !== null;
+    opened(scope)?.setItem(ownName(name), text);
+    return opened(scope) !== null;
   } catch {
     return false;
   }
 }
 
 /** Forgets what is kept under a name. */
-export function removeSaved(name: string): void {
+export function removeSaved(name: string, scope?: Scope): void {
   try {
-    opened()?.removeItem(ownName(name));
+    opened(scope)?.removeItem(ownName(name));
   } catch {
     // What a browser refuses to read, it cannot show either.
   }

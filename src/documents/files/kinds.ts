@@ -1,6 +1,6 @@
 import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX, WORK_FILE_BYTES_MAX } from '#base/limits';
 import { toolFileKinds, type FileKind } from '#base/input/tool';
-import { LESSON_BYTES_MAX } from '#documents/lessons/lesson-limits';
+import { LESSON_JSON_MAX } from '#documents/lessons/lesson-limits';
 import { versionsOf } from '#documents/migrations/versions';
 import type { Fields } from '#sim/core/fields';
 import { readLesson } from './lesson-format';
@@ -35,7 +35,7 @@ export const KINDS = {
   lesson: {
     versions: versionsOf('lesson'),
     identifiedBy: 'steps',
-    bytesMax: LESSON_BYTES_MAX,
+    bytesMax: LESSON_JSON_MAX,
     read: readLesson,
   },
   work: {

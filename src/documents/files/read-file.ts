@@ -67,13 +67,14 @@ export function readAs<Of extends Kind>(kind: Of, source: Source): Content<Of> {
   return readWith<unknown>(kind, KINDS[kind].read, source) as Content<Of>;
 }
 
-/** The same for a tool's kind, whose reader only that tool loads. */
+/** The same for a tool's kind, whose reader only that tool loads. `bytesMax` replaces the limit of the kind. */
 export function readWith<Result>(
   kind: string,
   read: FieldReader<Result>,
   { text, name }: Source,
+  bytesMax?: number,
 ): Result {
-  checkSize(text.length);
+  checkSize(text.length, bytesMax);
   return located(text, () => {
     const fields = parseFields(text);
     const { definition, version } = formatOf(fields);
@@ -83,7 +84,7 @@ export function readWith<Result>(
         t().otherKind(`isrscope-${definition.kind}`, `isrscope-${kind}`),
       );
     }
-    checkSize(text.length, definition.bytesMax);
+    checkSize(text.length, bytesMax ?? definition.bytesMax);
     // Editors use `$schema` for completion.
     const own = withoutField(withoutField(fields, 'format'), '$schema');
     return read(own, name, version);

@@ -1,7 +1,9 @@
 /** The limits of a lesson that a user writes or opens from a file. Lengths count characters. */
 
-/** Characters of a lesson file, with its pictures and the lessons that it carries. */
+/** Characters of a lesson in Markdown, with its pictures and the lessons that it carries. */
 export const LESSON_BYTES_MAX = 8 * 1024 * 1024;
+/** Characters of a lesson in JSON, which needs more of them for the same lesson. */
+export const LESSON_JSON_MAX = 16 * 1024 * 1024;
 /** Characters of a lesson in Markdown, without its pictures. */
 export const LESSON_MARKDOWN_MAX = 1024 * 1024;
 /** Lines of a lesson in Markdown. */

@@ -317,12 +317,24 @@ test('an action within a wait happens at that moment, and the wait still ends at
   }
 });
 
-test('a command in a caption is marked, and the lesson still plays', async () => {
+test('a command in a caption is an error at its line', async () => {
   const editor = await editorOf(browser()(), FAILOVER);
   await editor.type(FAILOVER.replace('Saved.', 'Saved.\nwait until election'));
   expect(editor.saved.mistakes).toMatchObject([
-    { line: editor.lineOf('Saved.') + 1, isError: false },
+    { line: editor.lineOf('Saved.') + 1, isError: true },
   ]);
+});
+
+test.each([
+  ['an include', '```include\ninner\n```'],
+  ['a replay', '```replay\nacks: 1\n```'],
+])('an included step that is %s is an error, instead of being dropped', async (_, block) => {
+  const carried = `\`\`\`\`lesson inner\n${FAILOVER}\n## Nested\n\n${block}\n\`\`\`\``;
+  const editor = await editorOf(browser()(), FAILOVER);
+  await editor.type(`## All\n\n\`\`\`include\ninner\n\`\`\`\n\n${carried}`);
+  expect(editor.saved.mistakes).toMatchObject([{ line: 3, isError: true }]);
+  await editor.type(editor.text.replace('inner\n', 'inner\nto: a-write\n'));
+  expect(editor.saved.mistakes).toEqual([]);
 });
 
 test('a caption among the commands is told where it belongs', async () => {

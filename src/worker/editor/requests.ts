@@ -42,10 +42,10 @@ export async function loadLesson(context: RunContext, { id }: OfLesson): Promise
   return await withText(context, await editedOf(context, id, review, typedOf(stored)), text);
 }
 
-/** If another tab has changed the lesson since `checksum`, that tab's version is kept as a copy, so that neither version is lost. */
+/** If another tab has changed the lesson since `checksum`, that tab's version is kept as a copy, so that neither version is lost. If it has deleted the lesson, that is stored again, under `title` unless its text has one. */
 export async function saveLesson(
   context: RunContext,
-  { id, text, checksum }: OfLesson & { text: string; checksum: string },
+  { id, text, checksum, title }: OfLesson & { text: string; checksum: string; title?: string },
 ): Promise<EditedLesson & { hasCopied: boolean }> {
   if (!isOwnLessonId(id)) throw notFound('scenario', id);
   const store = context.scenarios.lessonStore;
@@ -53,8 +53,8 @@ export async function saveLesson(
   const known = store.cached(id);
   for (let hasCopied = false; ;) {
     const stored = await store.read(id);
-    const last = stored?.lesson ?? known;
-    if (last === null) throw notFound('scenario', id);
+    const last =
+      stored?.lesson ?? known ?? (await standIn(id, title === undefined ? null : `${title}.md`));
     if (stored !== null && shortHash(typedOf(stored)) !== checksum) {
       const copy = await copyLesson(context, { id });
       if (!store.isStored(copy.id)) throw noRoomForCopy();

@@ -4,13 +4,14 @@ import { InputError } from '#base/input/input-error';
 import type { TrackHandle } from '#sim/engine/track-handle';
 import { FileError } from '#documents/files/file-error';
 import { markdownFile, readLessonFile, type LessonFile } from '#documents/files/lesson-file';
+import { writeLesson } from '#documents/files/lesson-format';
+import { readAs } from '#documents/files/read-file';
 import { isMarkdown } from '#documents/files/markdown/is-markdown';
 import { readMarkdown, type Document } from '#documents/files/markdown/read';
 import { capitalized, ended } from '#base/i18n/words';
 import { lessonStepsOf } from '#documents/lessons/check';
 import type { Scenario } from '#documents/lessons/scenario';
 import { asUserLesson } from '#documents/lessons/user-lesson';
-import t from '#texts/offers';
 import rejections from '#texts/rejections';
 import { lessonIn, placedProblems } from '../lessons/file-problems';
 import { replayLesson } from '../lessons/replay-lesson';
@@ -20,9 +21,6 @@ import type { RunContext } from '../runs/run-context';
 import { scenarioRunId } from '../storage/run';
 import { checkVariations } from '../try-it/requests';
 import { Rejection } from '#analysis/validation/rejection';
-
-const COMMAND =
-  /^(wait (until \w+|[\d.]+m?s)|(crash|start|pause|resume|shutdown|(dis|re)connect) \d|produce \w( acks=\w+)?)$/;
 
 export interface Playable {
   readonly lesson: Scenario;
@@ -55,17 +53,25 @@ export async function reviewIn(context: RunContext, id: string, typed: Typed): P
   const source = { name: `${(await find(context, id)).title}.md`, ...typed };
   let file: LessonFile | undefined;
   try {
-    const document = isJsonFile(typed) ? null : readMarkdown(source);
+    const document = isJsonFile(typed)
+      ? null
+      : readMarkdown(source, (await scenarios.lessonStore.read(id))?.base);
     file = document === null ? await readLessonFile(source) : markdownFile(document);
     const track = await trackOf(context, asUserLesson(file.lesson, id));
     const lesson = asUserLesson(lessonIn(file, track), id);
     await checkVariations(lesson);
+    // Only a lesson that can be read back may take the place of the last one.
+    readAs('lesson', { text: writeLesson(lesson), name: null });
     const problems = await placedProblems(file, track, scenarios);
     const mistakes = [
-      ...problems,
-      ...(document === null ? [] : strayCommands(typed.text, document)),
-      ...(file.notice ? [{ line: 1, sentence: file.notice }] : []),
-    ].map(({ line, sentence }) => ({ line: line ?? 1, sentence, isError: false }));
+      // A step whose command was removed is neither played nor sent.
+      ...problems.map(({ line, sentence, field }) => ({
+        line: line ?? 1,
+        sentence,
+        isError: !field.startsWith('unplaced'),
+      })),
+      ...(file.notice ? [{ line: 1, sentence: file.notice, isError: false }] : []),
+    ];
     return { lesson, track, places: document === null ? [] : placesOf(document, track), mistakes };
   } catch (error) {
     // The user can cancel a long replay, after which the text is stored all the same.
@@ -84,17 +90,6 @@ export async function reviewIn(context: RunContext, id: string, typed: Typed): P
     }));
     return { lesson: null, places: null, mistakes };
   }
-}
-
-/** A command that is typed outside its block does nothing, and becomes a part of the caption. */
-function strayCommands(text: string, { lesson, outline }: Document) {
-  const captions = lessonStepsOf(lesson).map(({ step }) => step.text);
-  const ofRuns = new Set(outline.sections.flatMap(({ run }) => run.map(({ line }) => line)));
-  return text.split('\n').flatMap((own, at) => {
-    const isStray =
-      COMMAND.test(own) && !ofRuns.has(at + 1) && captions.some((each) => each.includes(own));
-    return isStray ? { line: at + 1, sentence: t().commandInCaption } : [];
-  });
 }
 
 /** A heading shows the end of its step, and a command its own end. */

@@ -27,7 +27,9 @@ export async function saveText(
   const { id } = last;
   const store = context.scenarios.lessonStore;
   const source = isJsonFile(typed) ? null : typed.text;
-  const storedWith = (lesson: Scenario) => storedText({ source, lessonText: writeLesson(lesson) });
+  const base = (await store.read(id))?.base;
+  const storedWith = (lesson: Scenario) =>
+    storedText({ source, base, lessonText: writeLesson(lesson) });
   // The text is stored first, because its replay can take long.
   const first = storedWith(last);
   if (!(await store.write(id, first, replaces))) return null;

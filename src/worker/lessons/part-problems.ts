@@ -32,7 +32,7 @@ export async function partProblems(
     const { replay, include } = step;
     const sentence =
       (replay && replayProblem(track.upTo(commandNumber), replay)) ??
-      (include && (await includeProblem(include, lesson, scenarios)));
+      (include && (await includeProblem(include, step.text !== '', lesson, scenarios)));
     if (sentence) problems.push({ field: `${path}.${replay ? 'replay' : 'include'}`, sentence });
   }
   return problems;
@@ -50,6 +50,7 @@ export function replayProblem(track: TrackHandle, settings: Readonly<Record<stri
 
 async function includeProblem(
   { scenario: id, from, to }: NonNullable<LessonStep['include']>,
+  isRetold: boolean,
   { lessons = [] }: Scenario,
   scenarios: ScenarioFinder,
 ): Promise<string | null> {
@@ -67,5 +68,8 @@ async function includeProblem(
   const labels = series(steps.map(({ label }) => label));
   if (first === -1 || last === -1)
     return t().includesUnknownStep((first === -1 ? from : to) ?? '', labels);
-  return (first ?? 0) > (last ?? 0) ? t().includesBackwards(labels) : null;
+  if ((first ?? 0) > (last ?? 0)) return t().includesBackwards(labels);
+  const played = isRetold ? [] : steps.slice(first, (last ?? 0) + 1);
+  const nested = played.find(({ include, replay }) => include ?? replay);
+  return nested === undefined ? null : t().includesNested(nested.name ?? nested.label);
 }

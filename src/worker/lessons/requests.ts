@@ -8,7 +8,8 @@ import { writeLesson } from '#documents/files/lesson-format';
 import files from '#texts/files';
 import { locate, readAs, type Source } from '#documents/files/read-file';
 import { LINE_BREAK } from '#documents/files/markdown/is-markdown';
-import { storedText, withTitle } from '#documents/files/stored-lesson';
+import { storedText } from '#documents/files/stored-lesson';
+import { withTitle } from '#documents/files/markdown/head-field';
 import { fileNameOf } from '#base/i18n/file-name';
 import { number } from '#base/i18n/format';
 import { series } from '#base/i18n/words';
@@ -39,8 +40,8 @@ import { lessonFromRun, localizedCopy } from './from-run';
 import { checkVariations } from '../try-it/requests';
 import { tidyGuests } from './guests';
 import { deleteOutdatedRuns } from './outdated-runs';
-import { announce, emptyDocument, find, freeId, markdownOf } from './stored';
-import { withLessonsOfTalk } from './talks';
+import { announce, emptyDocument, find, freeId } from './stored';
+import { carrying, idsIncludedBy } from './included';
 import { replayLesson } from './replay-lesson';
 import { withProposedSteps } from './propose-steps';
 
@@ -107,8 +108,8 @@ export async function newLesson(context: RunContext): Promise<LessonId> {
 /** Adds a copy of any scenario to My lessons. */
 export async function copyLesson(context: RunContext, { id }: OfLesson): Promise<LessonId> {
   const copy = localizedCopy(await find(context, id));
-  const { source = null } = (await context.scenarios.lessonStore.read(id)) ?? {};
-  return await addToMyLessons(context, { ...copy, title: t().copyTitle(copy.title) }, source);
+  const { source = null, base } = (await context.scenarios.lessonStore.read(id)) ?? {};
+  return await addToMyLessons(context, { ...copy, title: t().copyTitle(copy.title) }, source, base);
 }
 
 /**
@@ -165,9 +166,9 @@ export async function renameLesson(
   if (!isOwnLessonId(id)) throw notFound('scenario', id);
   const lesson = { ...(await find(context, id)), title: checkTitle(title) };
   const store = context.scenarios.lessonStore;
-  const { source = null } = (await store.read(id)) ?? {};
+  const { source = null, base } = (await store.read(id)) ?? {};
   const renamed = source && withTitle(source, lesson.title);
-  await store.write(id, storedText({ source: renamed, lessonText: writeLesson(lesson) }));
+  await store.write(id, storedText({ source: renamed, base, lessonText: writeLesson(lesson) }));
   await announce(context, lesson);
   return { type: 'lessonId', id };
 }
@@ -178,13 +179,9 @@ export async function exportLesson(context: RunContext, { id }: OfLesson): Promi
   // A lesson that cannot be read is saved as it is stored, so that its author can fix it.
   if (stored?.lesson === null)
     return { type: 'file', name: fileNameOf(id, 'lesson.json'), text: stored.text };
-  const lesson = await withLessonsOfTalk(context, await find(context, id));
+  const own = await find(context, id);
+  const lesson = carrying(own, await context.scenarios.loadAll(idsIncludedBy(own)));
   return { type: 'file', name: fileNameOf(lesson.title, 'lesson.json'), text: writeLesson(lesson) };
-}
-
-export async function exportMarkdown(context: RunContext, { id }: OfLesson): Promise<TextFile> {
-  const { title } = await find(context, id);
-  return { type: 'file', name: fileNameOf(title, 'md'), text: await markdownOf(context, id) };
 }
 
 /** Deletes a lesson, and returns the stored text that {@link restoreLesson} needs. The user's branches of the lesson stay. */
@@ -213,6 +210,7 @@ async function addToMyLessons(
   context: RunContext,
   lesson: Scenario,
   source: string | null = null,
+  base?: string,
 ): Promise<LessonId> {
   const store = context.scenarios.lessonStore;
   const taken = new Set((await ownLessons(context)).entries.map(({ title }) => title));
@@ -229,6 +227,7 @@ async function addToMyLessons(
     id,
     storedText({
       source: source === null || isTitled ? source : withTitle(source, title),
+      base,
       lessonText,
     }),
   );

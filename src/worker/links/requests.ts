@@ -6,7 +6,9 @@ import { isShareCode } from '#base/input/share-code';
 import { isUserLessonId } from '#documents/lessons/user-lesson';
 import { findRun } from '../runs/find-run';
 import { addLesson } from '../lessons/requests';
-import { withLessonsOfTalk } from '../lessons/talks';
+import { lessonToSend } from '../outgoing/requests';
+import { replayLesson } from '../lessons/replay-lesson';
+import { scenarioRunId } from '../storage/run';
 import type { ActiveRun } from '../runs/open-run';
 import type { Failure } from '#analysis/reports/index';
 import { checkFrame } from '#analysis/validation/check-frame';
@@ -36,18 +38,19 @@ export async function portableId(
   const { run, track } = found;
   const scenario = await context.scenarios.find(run.scenarioId);
   const isUsers = scenario !== null && isUserLessonId(scenario.id);
-  const lesson = isUsers ? await withLessonsOfTalk(context, scenario) : null;
+  const lesson = isUsers ? await lessonToSend(context, scenario.id) : null;
   const at = frame === null ? null : checkFrame(track, frame, 'frame');
   if (run.kind === 'own' || 'narration' in found) {
     const file = { ...run, scenarioId: scenario?.id ?? null, commands: track.commands };
     return { type: 'portableId', id: await shareCodeOf({ run: file, lesson }, track, at) };
   }
+  if (lesson === null) return { type: 'portableId', id: run.scenarioId };
+  // The lesson is newer than this run if another tab has changed it.
+  const own = scenarioRunId(lesson) === run.runId ? track : await replayLesson(lesson);
+  const opensAt = own === track ? at : null;
   return {
     type: 'portableId',
-    id:
-      lesson === null
-        ? run.scenarioId
-        : await shareCodeOf({ run: null, lesson }, track, at, { withNotes }),
+    id: await shareCodeOf({ run: null, lesson }, own, opensAt, { withNotes }),
   };
 }
 

@@ -10,7 +10,7 @@ export interface Place {
   readonly isCommand?: true;
 }
 
-/** An error keeps the document from playing, and any other mistake does not. */
+/** An error keeps the document from being shared or exported, and any other mistake does not. */
 export interface Mistake {
   readonly line: number;
   readonly sentence: string;
@@ -20,7 +20,7 @@ export interface Mistake {
 /** A document in the editor, as it is stored. */
 export interface EditedLesson extends OfLesson {
   readonly type: 'lesson';
-  /** In the order of their lines; null while the text has an error. */
+  /** In the order of their lines; null while the text cannot be played. */
   readonly places: readonly Place[] | null;
   readonly mistakes: readonly Mistake[];
   /** The run of the last version without errors. Its id changes whenever the commands do. */
@@ -54,7 +54,7 @@ export interface OfLine extends OfLesson {
 /** Text for a document, under the name that a menu gives it. */
 export interface Offer {
   readonly name: string;
-  readonly into: 'step' | 'next' | 'ending';
+  readonly into: 'step' | 'next' | 'ending' | 'takeaway';
   readonly text: string;
   /** The part of the text that the author will want to type over. */
   readonly placeholder?: string;

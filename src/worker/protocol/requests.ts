@@ -278,6 +278,8 @@ export interface SimulatorRequests {
   renameLesson: Call<OfLesson & { title: string }, LessonId>;
   exportLesson: Call<OfLesson, TextFile>;
   exportMarkdown: Call<OfLesson, TextFile>;
+  checkOutgoing: Call<{ ids: readonly string[] }, Tagged<'checked', unknown>>;
+  outgoingFile: Call<OfLesson & { withNotes: boolean }, TextFile>;
   deleteLesson: Call<OfLesson, TextFile>;
   restoreLesson: Call<OfLesson & { text: string }, LessonId>;
 
@@ -286,7 +288,7 @@ export interface SimulatorRequests {
   openLessonFile: Call<{ text: string; name: string | null }, AddedLesson>;
   saveServedLesson: Call<OfLesson & { name: string; text: string }, LoadedLesson>;
   saveLesson: Call<
-    OfLesson & { text: string; checksum: string },
+    OfLesson & { text: string; checksum: string; title?: string },
     EditedLesson & { hasCopied: boolean }
   >;
   lessonOffers: Call<OfLine & { kind: OfferKind; at: FrameIndex }, Offers>;

@@ -10,6 +10,8 @@ export interface StoredLesson {
   readonly text: string;
   /** The Markdown that its author typed, which may have mistakes; null if there is none. */
   readonly source: string | null;
+  /** The base that `source` has if it names none, unless that is today's. */
+  readonly base: string | undefined;
   readonly lesson: Scenario | null;
   readonly problem: string | null;
 }
@@ -98,15 +100,18 @@ export class LessonStore {
 }
 
 async function parse(id: string, text: string): Promise<StoredLesson> {
-  const [{ readAs }, { storedParts }] = await loaded(
-    Promise.all([import('#documents/files/read-file'), import('#documents/files/stored-lesson')]),
-  );
+  const { lessonOfParts, storedParts } = await loaded(import('#documents/files/stored-lesson'));
   try {
-    const { source, lessonText } = storedParts(text);
-    const lesson = { ...readAs('lesson', { text: lessonText, name: null }), id };
-    return { id, text, source, lesson, problem: null };
+    const parts = storedParts(text);
+    const { source, base } = parts;
+    let lesson = { ...lessonOfParts(parts), id };
+    if (source !== null && parts.needsReading)
+      lesson = await (
+        await loaded(import('../lessons/read-again'))
+      ).readAgain(lesson, source, base);
+    return { id, text, source, base, lesson, problem: null };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { id, text, source: null, lesson: null, problem: error.reason };
+    return { id, text, source: null, base: undefined, lesson: null, problem: error.reason };
   }
 }

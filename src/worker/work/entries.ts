@@ -3,8 +3,7 @@ import * as v from 'valibot';
 import type { Command } from '#sim/core/command';
 import { InputError } from '#base/input/input-error';
 import files from '#texts/files';
-import { readAs } from '#documents/files/read-file';
-import { storedParts } from '#documents/files/stored-lesson';
+import { lessonOfParts, storedParts } from '#documents/files/stored-lesson';
 import type { WorkEntry } from '#documents/files/work-format';
 import { validateText } from '#base/input/validate';
 import type { Scenario } from '#documents/lessons/scenario';
@@ -50,7 +49,7 @@ export function readRunEntry({ key, text }: WorkEntry): CarriedRun {
 export function readLessonEntry({ key, text }: WorkEntry): Scenario {
   const id = key.slice(LESSON_KEY_PREFIX.length);
   if (!isUserLessonId(id) || !ID.test(id)) throw damaged();
-  return { ...readAs('lesson', { text: storedParts(text).lessonText, name: null }), id };
+  return { ...lessonOfParts(storedParts(text)), id };
 }
 
 export function readSolutionEntry({ key, text }: WorkEntry): readonly [string, Solution] {

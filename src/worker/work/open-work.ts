@@ -1,9 +1,10 @@
 import { InputError } from '#base/input/input-error';
 import { FileError } from '#documents/files/file-error';
 import { writeLesson } from '#documents/files/lesson-format';
+import { withTitle } from '#documents/files/markdown/head-field';
 import files from '#texts/files';
 import { readAs, type Source } from '#documents/files/read-file';
-import { storedParts, storedText, withTitle } from '#documents/files/stored-lesson';
+import { lessonOfParts, storedParts, storedText } from '#documents/files/stored-lesson';
 import type { WorkEntry } from '#documents/files/work-format';
 import { historyKey, mergeDocuments, renaming, type Merged } from '#documents/files/work-merge';
 import t from '#texts/work-file';
@@ -94,8 +95,7 @@ async function storedTexts(keyValue: KeyValue): Promise<Texts> {
 }
 
 function mergeLessons(texts: Texts, entries: readonly WorkEntry[]): readonly Merged[] {
-  const read = (text: string) =>
-    readAs('lesson', { text: storedParts(text).lessonText, name: null });
+  const read = (text: string) => lessonOfParts(storedParts(text));
   return mergeDocuments(texts, entries, {
     start: LESSON_KEY_PREFIX,
     titleOf(text) {
@@ -109,8 +109,9 @@ function mergeLessons(texts: Texts, entries: readonly WorkEntry[]): readonly Mer
     adopted(text, { id, title }) {
       const lesson = read(text);
       if (lesson.id === id && lesson.title === title) return text;
-      const { source } = storedParts(text);
+      const { source, ...parts } = storedParts(text);
       return storedText({
+        ...parts,
         source: source === null || lesson.title === title ? source : withTitle(source, title),
         lessonText: writeLesson({ ...lesson, id, title }),
       });

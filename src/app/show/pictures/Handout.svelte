@@ -7,6 +7,7 @@
   import { isOwn } from '#worker/protocol/run-kind';
   import { getRunContext } from '../../run/context';
   import LinkWarning from '../../ui/LinkWarning.svelte';
+  import { whyUnsendable } from '../share/outgoing';
   import { isAnswer, nextPart, printedCues, type HandoutPart } from './handout-parts';
   import HandoutFigure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
@@ -15,7 +16,7 @@
 
   /** A document for printing: its slides as sections, and its other cues as figures. Speaker notes stay out. */
   const { subject }: { subject: CueSubject } = $props();
-  const { simulator } = getRunContext();
+  const { session, simulator } = getRunContext();
   /** Figures of a user's run that are drawn at once. A longer run continues on request. */
   const BATCH = 60;
 
@@ -46,7 +47,10 @@
   }
 
   onMount(() => {
-    opening = CuedDocument.open(simulator, subject);
+    opening = whyUnsendable(session, () => subject).then((unsendable) => {
+      if (unsendable !== null) throw new Error(unsendable.reason);
+      return CuedDocument.open(simulator, subject);
+    });
     void loadMore();
     return () => {
       isLeft = true;

@@ -3,7 +3,7 @@ import type { FrameIndex } from '#base/ids';
 import { translated } from '#base/i18n/texts';
 import { isShareCode } from '#base/input/share-code';
 import { tryLabelAt } from '#base/input/try-position';
-import { isOwnLessonId } from '#documents/lessons/user-lesson';
+import { isOwnLessonId, isUserLessonId } from '#documents/lessons/user-lesson';
 import type { RunContext } from '../../run/context';
 import type { UiContext } from '../../ui/context';
 import type { ContentRoute } from '../../ui/routes/content-route';
@@ -23,6 +23,14 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
   // A live run has been computed beyond the playhead, and pausing trims it.
   if (!player.isPaused) player.stop();
   await session.settled();
+  if (isUserLessonId(session.run?.scenarioId ?? '')) {
+    const { whyUnsendable } = await translated(import('./outgoing'));
+    const unsendable = await whyUnsendable(session, () => ({ runId: session.run?.runId ?? '' }));
+    if (unsendable !== null) {
+      ui.dialogs.open({ kind: 'unsendable', ...unsendable });
+      return;
+    }
+  }
   const { run } = session;
   if (run === null) return;
   const { runId, modelId, scenarioId } = run;
@@ -89,5 +97,11 @@ export async function shareComparison(
     }
   });
   // The page of a comparison has no banner for the failure.
-  if (!isShared) notify(session.failure?.reason ?? '');
+  if (isShared) return;
+  const { reason = '', mistake } = session.failure ?? {};
+  if (mistake === undefined) notify(reason);
+  else {
+    session.failure = null;
+    ui.dialogs.open({ kind: 'unsendable', reason, mistake });
+  }
 }

@@ -25,7 +25,8 @@ export async function subjectOfRun(session: Session, run: RunInfo): Promise<Expo
   }
   if (isTalkId(scenarioId)) return { kind: 'ready-made-talk', title, id: scenarioId };
   if (!isUserLessonId(scenarioId)) return { kind: 'scenario', title, modelId, scenarioId };
-  const { text } = await session.request({ type: 'exportLesson', id: scenarioId });
+  // The file drops the notes unless the user has asked for them.
+  const { text } = await session.request({ type: 'outgoingFile', id: scenarioId, withNotes: true });
   const lesson = lessonWithPublicLinks(readAs('lesson', { text, name: null }), publicLink());
   return { kind: 'lesson', title, modelId, text: writeLesson(lesson) };
 }

@@ -7,12 +7,11 @@
   import CommandMenu from '../../sandbox/CommandMenu.svelte';
   import { callItem, type MenuItem } from '../../sandbox/menu-item';
   import { addPictures } from './add-pictures';
-  import { downloadLesson } from './download';
   import type { LessonEditor } from './editor.svelte';
   import IncludeDialog from './IncludeDialog.svelte';
 
   /** The buttons that write a document's parts, so that nobody has to know their syntax. */
-  const { editor, ondownload }: { editor: LessonEditor; ondownload: () => void } = $props();
+  const { editor }: { editor: LessonEditor } = $props();
   const context = getRunContext();
   let menu = $state.raw<{ title: string; items: readonly MenuItem[]; anchor: DOMRect } | null>(
     null,
@@ -62,13 +61,11 @@
       }),
       offered('tryIt'),
       callItem(t().takeaway, () => {
-        add('ending', newTakeaway, `> Takeaway: ${newTakeaway}`);
+        add('takeaway', newTakeaway, `> Takeaway: ${newTakeaway}`);
       }),
       offered('challenge'),
-      callItem(t().downloadMarkdown, ondownload),
-      callItem(t().downloadJson, () => {
-        void editor.draft.save().then(() => downloadLesson(context.session, editor.draft.saved.id));
-      }),
+      callItem(t().downloadMarkdown, () => void editor.download('markdown')),
+      callItem(t().downloadJson, () => void editor.download('json')),
     ];
   }
 </script>

@@ -2,10 +2,8 @@
   import Redo from '@lucide/svelte/icons/redo-2';
   import Undo from '@lucide/svelte/icons/undo-2';
   import { untrack } from 'svelte';
-  import { fileNameOf } from '#base/i18n/file-name';
   import t from '#texts/editor';
   import { getRunContext } from '../../run/context';
-  import { saveFile } from '../../run/run-files';
   import { actionOf, pressOf } from '../../ui/keys';
   import AddButtons from './AddButtons.svelte';
   import { addPictures, picturesIn } from './add-pictures';
@@ -65,15 +63,13 @@
     void addPictures(editor, pictures, context);
   }
 
-  /** The text in the editor, which the browser may have failed to store. */
-  function download(): void {
-    saveFile(fileNameOf(session.run?.title ?? '', 'md'), editor.state.doc.toString());
-  }
+  const download = (): void => void editor.download('markdown');
 
   async function close(): Promise<void> {
     await draft.save();
     const error = draft.saved.mistakes.find(({ isError }) => isError);
-    const saved = error === undefined ? t().savedInMyLessons : t().closedWithError(error.line);
+    const withError = draft.saved.places === null ? t().closedWithOldRun : t().closedWithError;
+    const saved = error === undefined ? t().savedInMyLessons : withError(error.line);
     if (!editor.isReadOnly)
       notify(draft.status === 'notStored' ? t().notStoredAdvice : saved, {
         label: t().download,
@@ -89,10 +85,7 @@
   onkeydowncapture={keydown}
   onpastecapture={takePictures}
   ondropcapture={takePictures}
-  onbeforeunload={(event: BeforeUnloadEvent) => {
-    void draft.save();
-    if (draft.status !== 'saved') event.preventDefault();
-  }}
+  onbeforeunload={() => void draft.save()}
 />
 
 {#snippet history(label: string, Icon: typeof Undo, isPossible: boolean, onclick: () => void)}
@@ -152,19 +145,18 @@
         type="button"
         class="link"
         onclick={() => {
-          editor.goTo(mistake.line);
-          editor.focus();
+          editor.showLine(mistake.line);
         }}
       >
         {t().line(mistake.line)}
       </button>
       {mistake.sentence}
       {#if mistakes.length > 1}{t().moreMistakes(mistakes.length - 1)}{/if}
-      {#if mistake.isError}{t().lastGoodRun}{/if}
+      {#if draft.saved.places === null}{t().lastGoodRun}{/if}
     {/if}
   </div>
   <p class="visually-hidden" role="status">{editor.news}</p>
-  {#if !editor.isReadOnly}<AddButtons {editor} ondownload={download} />{/if}
+  {#if !editor.isReadOnly}<AddButtons {editor} />{/if}
 </footer>
 
 <style>

@@ -1,5 +1,6 @@
 import type { EditedLesson } from '#worker/protocol/lessons';
 import type { Session } from '../../run/session.svelte';
+import { setUnstored } from './unstored';
 
 /** A pause in typing, and the longest that typing without one stays unsaved. */
 const PAUSE_MS = 150;
@@ -29,6 +30,7 @@ export class Draft {
     private readonly onsaved: (hasCopied: boolean) => Promise<void>,
   ) {
     this.saved = $state.raw(saved);
+    setUnstored(saved.id, !saved.isStored);
   }
 
   /** Whether `saved` describes the text in the editor. */
@@ -40,6 +42,7 @@ export class Draft {
     const now = performance.now();
     if (!this.isDirty) this.dirtySince = now;
     this.isDirty = true;
+    setUnstored(this.saved.id, true);
     clearTimeout(this.timer);
     const waitMs = Math.min(PAUSE_MS, this.dirtySince + UNSAVED_MS - now);
     this.timer = window.setTimeout(() => void this.save(), waitMs);
@@ -48,7 +51,11 @@ export class Draft {
   /** Resolves once the newest text is stored and shown, or has failed to be. */
   readonly save = async (): Promise<void> => {
     clearTimeout(this.timer);
-    if (this.isDirty) this.saving ??= this.saveNewest().finally(() => (this.saving = null));
+    if (this.isDirty)
+      this.saving ??= this.saveNewest().finally(() => {
+        this.saving = null;
+        setUnstored(this.saved.id, this.status !== 'saved');
+      });
     await this.saving;
   };
 
@@ -64,6 +71,7 @@ export class Draft {
           id,
           checksum,
           text: this.text(),
+          ...(session.run?.scenarioId === id && { title: session.run.title }),
         });
         this.saved = saved;
         hasCopied ||= saved.hasCopied;

@@ -3,6 +3,7 @@ import { Annotation, EditorState, type TransactionSpec } from '@codemirror/state
 import { EditorView, type ViewUpdate } from '@codemirror/view';
 import { range } from 'es-toolkit';
 import { isWait, type Command } from '#sim/core/command';
+import { fileNameOf } from '#base/i18n/file-name';
 import { series } from '#base/i18n/words';
 import { isServedLessonId } from '#base/input/served-lesson';
 import { TRY_LABEL } from '#base/input/try-position';
@@ -10,6 +11,8 @@ import t from '#texts/editor';
 import type { Added, LoadedLesson, Offer, OfferKind, Place } from '#worker/protocol/lessons';
 import { isOwn } from '#worker/protocol/run-kind';
 import type { RunContext } from '../../run/context';
+import { saveFile } from '../../run/run-files';
+import { downloadLesson } from './download';
 import { Draft } from './draft.svelte';
 import { editing } from './editing.svelte';
 import { cursorLine, lineKinds } from './text/line-kinds';
@@ -29,6 +32,9 @@ const followsPlayhead = Annotation.define<true>();
 /** The editor that was open last. It keeps its undo history while the user presents the lesson or visits Learn. */
 let latest: LessonEditor | null = null;
 
+/** The editors whose newest text the worker has rejected, by lesson. Only they have that text. */
+const failedEditors = new Map<string, LessonEditor>();
+
 /** Keeps a document's text and the stage in step: the stage shows the cursor's line, and the cursor follows the playhead. */
 export class LessonEditor {
   readonly draft: Draft;
@@ -44,6 +50,8 @@ export class LessonEditor {
   private places: readonly Place[];
   /** What has been typed since an addition was asked for; null while none is under way. */
   private typedAhead: string | null = null;
+  /** Whether another tab has deleted the lesson. The next key or button stores it again. */
+  private isDeleted = false;
   private additions: Promise<unknown> = Promise.resolve();
 
   readonly line: number = $derived.by(() => cursorLine(this.state));
@@ -74,6 +82,8 @@ export class LessonEditor {
   static async open(context: RunContext, id: string): Promise<LessonEditor | null> {
     const { session } = context;
     await latest?.draft.save();
+    const unsaved = failedEditors.get(id);
+    if (unsaved?.context === context) return (latest = unsaved);
     const isLoaded = await session.attempt(async () => {
       const loaded = await session.request({ type: 'loadLesson', id });
       if (
@@ -90,7 +100,9 @@ export class LessonEditor {
   /** Where there is work to do: on a mistake, or in a new lesson's empty step. With null, the cursor starts at the playhead. */
   get startLine(): number | null {
     const isNew = this.places.every(({ at }) => Number(at) <= 1) && !this.canUndo;
-    return this.draft.saved.mistakes[0]?.line ?? (isNew && !this.isReadOnly ? Infinity : null);
+    const { mistakes } = this.draft.saved;
+    const first = mistakes.find(({ isError }) => isError) ?? mistakes[0];
+    return first?.line ?? (isNew && !this.isReadOnly ? Infinity : null);
   }
 
   /** Shows the text in an element. Only in a shadow root does CodeMirror add its styles in a way that the CSP allows. */
@@ -99,6 +111,7 @@ export class LessonEditor {
     const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
     const view = new EditorView({ state: this.state, root, parent: root });
     this.view = view;
+    editing.editor = this;
     const { startLine } = this;
     if (startLine !== null) this.goTo(startLine, { annotations: followsPlayhead.of(true) });
     if (!this.isReadOnly) {
@@ -108,9 +121,14 @@ export class LessonEditor {
     return () => {
       view.destroy();
       this.view = null;
+      if (editing.editor === this) editing.editor = null;
       if (commands.insert === this.addCommand) commands.insert = null;
       // My lessons and presentations read the lesson's title and steps from the catalogue.
-      void this.draft.save().then(() => session.refreshCatalogue());
+      void this.draft.save().then(() => {
+        if (this.draft.hasFailed) failedEditors.set(this.draft.saved.id, this);
+        else failedEditors.delete(this.draft.saved.id);
+        return session.refreshCatalogue();
+      });
     };
   };
 
@@ -119,10 +137,10 @@ export class LessonEditor {
     const { draft, state } = this;
     const { session } = this.context;
     if (this.isReadOnly || draft.status !== 'saved') return;
-    // A lesson that another tab has deleted is stored again by the next key.
     const loaded = await session
       .request({ type: 'loadLesson', id: draft.saved.id })
       .catch(() => null);
+    this.isDeleted = loaded === null;
     if (loaded === null || loaded.checksum === draft.saved.checksum) return;
     if (state.doc !== this.state.doc || !draft.isCurrent) return;
     draft.saved = loaded;
@@ -151,6 +169,39 @@ export class LessonEditor {
     this.view?.focus();
   }
 
+  showLine(line: number): void {
+    this.goTo(line);
+    this.focus();
+  }
+
+  async settle() {
+    const { draft } = this;
+    await this.save();
+    const { id: lessonId, mistakes } = draft.saved;
+    if (draft.hasFailed)
+      return { reason: t().notStoredAdvice, mistake: { lessonId, line: this.line } };
+    // The worker does not keep the text of a served file that is JSON.
+    const error = this.isReadOnly ? mistakes.find(({ isError }) => isError) : undefined;
+    return error ? { reason: error.sentence, mistake: { lessonId, line: error.line } } : null;
+  }
+
+  /** Saves the text as a file. JSON can hold only a text that plays. */
+  async download(format: 'markdown' | 'json'): Promise<void> {
+    const { session, notify } = this.context;
+    await this.save();
+    const { hasFailed, saved } = this.draft;
+    const asJson = format === 'json' && !hasFailed && saved.places !== null;
+    if (format === 'json' && !asJson) notify(t().jsonNeedsCorrectText);
+    if (hasFailed) saveFile(fileNameOf(session.run?.title ?? '', 'md'), this.state.doc.toString());
+    else await downloadLesson(session, saved.id, asJson ? 'exportLesson' : 'exportMarkdown');
+  }
+
+  private async save(): Promise<void> {
+    if (this.isDeleted) this.draft.changed();
+    this.isDeleted = false;
+    await this.draft.save();
+  }
+
   /** Moves the cursor to the command that plays at a frame, unless its own line shows that command. */
   follow(frame: number): void {
     const isCurrent = this.draft.isCurrent && this.draft.saved.places !== null;
@@ -167,7 +218,7 @@ export class LessonEditor {
   async offers(kind: OfferKind): Promise<readonly Offer[]> {
     const { session, notify } = this.context;
     let offers: readonly Offer[] = [];
-    await this.draft.save();
+    await this.save();
     await session.busyWith(async () => {
       const at = session.run?.kind === 'scenario' ? session.index : Infinity;
       const { id } = this.draft.saved;
@@ -251,7 +302,7 @@ export class LessonEditor {
       await session.busyWith(async () => {
         // The user may type while the worker looks for the place.
         for (let doc = null; doc !== this.state.doc;) {
-          await this.draft.save();
+          await this.save();
           if (this.draft.hasFailed) return;
           ({ doc } = this.state);
           const { id } = this.draft.saved;

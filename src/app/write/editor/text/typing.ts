@@ -5,22 +5,39 @@ import { cursorLine, lineKinds } from './line-kinds';
 
 const NOTE_END = / ?-->$/;
 
-/** Words at the end of a block begin the next line, and words at the end of a note go into the note. */
-const afterEnds = EditorView.inputHandler.of((view, from, to, text) => {
-  const line = view.state.doc.lineAt(from);
-  if (from !== to || from !== line.to || view.composing || /^[`~-]/.test(text)) return false;
-  const { is } = view.state.field(lineKinds)[line.number - 1] ?? {};
-  const inNote = is === 'note' ? (NOTE_END.exec(line.text)?.[0].length ?? 0) : 0;
-  if (is !== 'end' && inNote === 0) return false;
-  const insert = is === 'end' ? `\n${text}` : text;
-  view.dispatch({
-    changes: { from: from - inNote, insert },
-    selection: { anchor: from - inNote + insert.length },
-    userEvent: 'input.type',
-    scrollIntoView: true,
-  });
-  return true;
-});
+/** Words at the end of a block begin the next line, and words at the end of a note go into the note. Null anywhere else. */
+function pastEnd(state: EditorState, at: number): TransactionSpec | null {
+  const line = state.doc.lineAt(at);
+  if (at !== line.to || state.readOnly) return null;
+  const { is } = state.field(lineKinds)[line.number - 1] ?? {};
+  if (is === 'end') return { changes: { from: at, insert: '\n' }, selection: { anchor: at + 1 } };
+  const [end] = is === 'note' ? (NOTE_END.exec(line.text) ?? []) : [];
+  return end === undefined ? null : { selection: { anchor: at - end.length } };
+}
+
+const afterEnds = [
+  EditorView.inputHandler.of((view, from, to, text) => {
+    const move =
+      from === to && !view.composing && !/^[`~-]/.test(text) && pastEnd(view.state, from);
+    if (!move) return false;
+    const typed = view.state.update(move).state.replaceSelection(text);
+    view.dispatch(move, {
+      ...typed,
+      sequential: true,
+      userEvent: 'input.type',
+      scrollIntoView: true,
+    });
+    return true;
+  }),
+  // Text that an input method is composing cannot be moved, so the cursor moves before there is any.
+  EditorView.domEventObservers({
+    compositionstart(_, view) {
+      const { head, empty } = view.state.selection.main;
+      const move = empty && pastEnd(view.state, head);
+      if (move) view.dispatch({ ...move, scrollIntoView: true });
+    },
+  }),
+];
 
 /** Enter after an item of a list begins the next, and after an empty one ends the list. */
 function continueList(view: EditorView): boolean {
