@@ -48,19 +48,31 @@ export function checkInitialClients(
   { producers, consumers }: InitialClients,
   layout: Layout,
 ): void {
-  const names = [...producers, ...consumers].map(({ client }) => client);
-  if (names.length > CLIENTS_MAX) throw new InputError('clients', t().tooManyClients(CLIENTS_MAX));
-  const repeated = names.find((name, index) => names.indexOf(name) !== index);
-  if (repeated !== undefined) throw new InputError('clients', t().nameTaken(repeated));
-  for (const setup of [...producers, ...consumers]) {
+  const clients = [
+    ...producers.map((setup, at) => ({
+      setup,
+      field: `clients.producers[${at}]`,
+      resolve: resolveProducerSettings,
+    })),
+    ...consumers.map((setup, at) => ({
+      setup,
+      field: `clients.consumers[${at}]`,
+      resolve: resolveConsumerSettings,
+    })),
+  ];
+  const names = new Set<string>();
+  for (const { setup, field, resolve } of clients) {
+    if (names.size === CLIENTS_MAX) throw new InputError(field, t().tooManyClients(CLIENTS_MAX));
+    if (names.has(setup.client)) throw new InputError(field, t().nameTaken(setup.client));
+    names.add(setup.client);
     const missing = missingTarget(layout, setup);
-    if (missing !== null) throw new InputError('clients', t().unknownTarget(setup.client, missing));
-  }
-  for (const resolved of [
-    ...producers.map(({ config = {} }) => resolveProducerSettings(config)),
-    ...consumers.map(({ config = {} }) => resolveConsumerSettings(config)),
-  ]) {
-    if ('problem' in resolved) throw new InputError('clients', problemText(resolved.problem));
+    if (missing !== null) throw new InputError(field, t().unknownTarget(setup.client, missing));
+    const resolved = resolve(setup.config ?? {});
+    if ('problem' in resolved)
+      throw new InputError(
+        `${field}.config.${resolved.problem.setting}`,
+        problemText(resolved.problem),
+      );
   }
 }
 
