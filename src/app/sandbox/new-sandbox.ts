@@ -6,7 +6,7 @@ import t from '#texts/run-labels';
 /** Slow enough for each record to be followed on the stage. */
 const SEND_INTERVAL_MS = 2_000;
 /** As in the lessons. With Kafka's 30 s, a waiting write times out before the ISR shrinks. */
-const LAG_LIMIT_MS = 10_000;
+export const LAG_LIMIT_MS = 10_000;
 
 interface Sandbox {
   readonly modelId: string;
@@ -36,7 +36,11 @@ export function sandboxTitle(modelId: string, config: ClusterConfig): string {
 /** A Kafka sandbox with several partitions. */
 export function newClusterSandbox(): Sandbox {
   const { modelId, config } = newSandbox();
-  const cluster = { ...config, ...basicsOf(modelId).partitions?.defaultConfig };
+  const cluster = {
+    ...config,
+    ...basicsOf(modelId).partitions?.defaultConfig,
+    replicaLagTimeMaxMs: LAG_LIMIT_MS,
+  };
   return { modelId, config: withKeys(modelId, cluster, config), title: t().newClusterTitle };
 }
 
