@@ -22,7 +22,7 @@ const DRAGGED_LESSONS = [
 const PLAYBACK = { rounds: 40, roundsMin: 2 };
 
 /** 0.6.0 rejects a run with these settings. The benchmark's files are of a version that may omit them. */
-const NEWER_SETTINGS = ['exactLogStart', 'fencingEndsSession'];
+const NEWER_SETTINGS = ['exactLogStart', 'fencingEndsSession', 'epochBumpOnProposal'];
 
 /** A repeatable sequence of fractions that covers 0 to 1 evenly, with a long jump between neighbours. */
 const scattered = (round) => ((round + 1) * 0.618_033_988_75) % 1;

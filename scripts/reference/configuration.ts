@@ -34,7 +34,8 @@ export function configurationPage(): string {
     '## `kafka.topics`',
     fieldTable({ type: 'object', entries: topic }, topicFields, {}),
     '## `kafka.behaviour`',
-    '`kafka.version` sets these switches, for any version from 0.10 to 4.4. A version such as 3.9 means its last patch release. 4.0.0 came out before `staleFetchGuard`, and lacks it.',
+    '`kafka.version` sets these switches, for any version from 0.10 to 4.4. A version such as 3.9 means its last patch release. 4.0.0 came out before `staleFetchGuard`, and lacks it. ' +
+      '[Versions](../fidelity.md#versions) describes `kafka.zookeeper` and each version’s defaults.',
     switchTable(),
     '## `clients`',
     '`producers` and `consumers` list the clients that a run starts with. They take the fields of ' +

@@ -41,7 +41,10 @@ export function namesBySetting(tracks: Pair<TrackHandle>, changes: SettingChange
     const parts = changed.flatMap((pair) => pair[side] ?? []);
     if (parts.length === 0) return { name: t().asConfigured, phrase: t().before, tradeOff: null };
     const labels = [...new Set(parts.map(({ label }) => label))];
-    if (isVersion) return productName(series(labels));
+    if (isVersion) {
+      const product = productName(series(labels));
+      return side === 0 ? product : { ...product, name: t().withSameSettings(product.name) };
+    }
     const tradeOff = parts.find((part) => part.tradeOff !== null)?.tradeOff ?? null;
     return { name: series(labels), phrase: t().withSetting(listed(labels)), tradeOff };
   });

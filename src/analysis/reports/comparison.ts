@@ -54,6 +54,8 @@ export interface ComparisonInfo {
   readonly sides: Pair<ComparedSide>;
   /** Null for an authored comparison, whose sides state their own outcomes. */
   readonly verdict: ComparisonVerdict | null;
+  /** What becomes of the settings in a replay with another version; null for any other comparison. */
+  readonly keptSettings: string | null;
   readonly instants: number;
   /** Whether either run has several partitions, in which case only counts are compared. */
   readonly isOfClusters: boolean;

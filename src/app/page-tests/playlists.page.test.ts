@@ -131,8 +131,8 @@ test('a playlist is saved as a file, deleted and opened again; a damaged one los
     [text.replace('"healthy"', '[]'), /line 8.*items\[3\]\.beat.*a string/],
     [text.slice(0, -20), /Cannot open talk\.json \(line \d+, column \d+\): /],
     [
-      text.replace('playlist/8', 'playlist/9'),
-      '“isrscope-playlist/9” needs a newer version of isrscope',
+      text.replace('playlist/9', 'playlist/10'),
+      '“isrscope-playlist/10” needs a newer version of isrscope',
     ],
   ] as const) {
     await upload(field('Open a file'), 'talk.json', damaged);

@@ -100,7 +100,12 @@ describe('the comparisons', () => {
         (rule) => before.behaviour[rule] !== after.behaviour[rule],
       ),
     );
-    const withoutRow = ['fencingEndsSession', 'staleLatestOffset', 'uncappedMinIsr'];
+    const withoutRow = [
+      'epochBumpOnProposal',
+      'fencingEndsSession',
+      'staleLatestOffset',
+      'uncappedMinIsr',
+    ];
     const known = Object.keys(rulesOf('4.4'));
     expect([...switched, ...withoutRow].toSorted()).toEqual(known.toSorted());
   });

@@ -55,6 +55,12 @@ export function kafkaNameOf(field: string): string {
   return named ?? matchingName(field, COMMON_SETTINGS) ?? field;
 }
 
+/** The field of `config.kafka` that one of {@link KAFKA_NAMES} sets. */
+export function fieldOfKafkaName(name: string): string | undefined {
+  const destination = KAFKA_SETTINGS[name];
+  return typeof destination === 'string' ? destination : destination?.[0];
+}
+
 /** Kafka's settings whose fields are in a topic. The other names differ from those of its fields only in separators. */
 const TOPIC_SETTINGS = { ...UNCLEAN, 'num.partitions': 'partitions' };
 

@@ -8,7 +8,7 @@ import { lessonSchema } from '#documents/lessons/lesson-schema';
 import type { Scenario } from '#documents/lessons/scenario';
 import { checkTryIt } from '#documents/lessons/try-it/check-try-it';
 import { upgradeLesson } from '#documents/migrations/lesson';
-import { NEWEST, newestFormat } from '#documents/migrations/versions';
+import { newestFormat } from '#documents/migrations/versions';
 import { modelOf } from '#sim/models/index';
 import { checkCommandTypes } from './command-types';
 import { isObject, type Fields } from '#sim/core/fields';
@@ -54,7 +54,9 @@ export function readLesson(fields: Fields, fileName: string | null, version: num
   const read = {
     ...lesson,
     ...(lesson.pictures && { pictures: readPictures(lesson.pictures) }),
-    ...(lessons && { lessons: lessons.map(carriedLesson) }),
+    ...(lessons && {
+      lessons: lessons.map((one, index) => carriedLesson(one, index, Math.max(version, 6))),
+    }),
     opensAt,
     config: configOf(lesson.config),
     ...(lesson.tryIt?.config !== undefined && {
@@ -69,15 +71,13 @@ export function readLesson(fields: Fields, fileName: string | null, version: num
   return read;
 }
 
-/** Reads an item of the `lessons` of a lesson or a playlist. Throws InputError. */
-export function carriedLesson(value: unknown, index: number): Scenario {
+/** Reads an item of the `lessons` of a lesson or a playlist. One without `format` has the version `usual`. Throws InputError. */
+export function carriedLesson(value: unknown, index: number, usual: number): Scenario {
   const path = `lessons[${index}]`;
   if (!isObject(value)) throw new InputError(path, t().notALesson);
   try {
     if (fieldOf(value, 'lessons') !== undefined) throw new InputError('lessons', t().nestedLessons);
-    const version = Number(
-      /\/(\d+)\s*$/.exec(String(fieldOf(value, 'format')))?.[1] ?? NEWEST.lesson,
-    );
+    const version = Number(/\/(\d+)\s*$/.exec(String(fieldOf(value, 'format')))?.[1] ?? usual);
     const lesson = readLesson(
       withoutField(withoutField(value, 'format'), '$schema'),
       null,

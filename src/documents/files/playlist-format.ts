@@ -5,6 +5,7 @@ import { validate } from '#base/input/validate';
 import { PLAYLIST_LESSONS_MAX } from '#documents/lessons/lesson-limits';
 import { isSlide, type PlaylistItem } from '#documents/lessons/playlist';
 import { upgradeTalkItems } from '#documents/migrations/talk';
+import { NEWEST } from '#documents/migrations/versions';
 import { MODELS } from '#sim/models/index';
 import type { Fields } from '#sim/core/fields';
 import { carriedLesson } from './lesson-format';
@@ -26,7 +27,9 @@ export function readPlaylistFields(fields: Fields, fileName: string | null, vers
   const typed = normalize(playlistFile, fields, '');
   const { title, items, lessons } = validate(playlistFile, typed, '');
   const modelIds = MODELS.map(({ id }) => id);
-  const carried = lessons.map(carriedLesson);
+  const carried = lessons.map((one, index) =>
+    carriedLesson(one, index, version > 8 ? NEWEST.lesson : 6),
+  );
   return {
     title: titleOf(title, fileName) ?? t().untitledPlaylist,
     // An item with an unknown model or scenario is kept, and the page marks it.

@@ -213,7 +213,7 @@ describe('an error gives the position and the cause', () => {
       '"__proto__":{},"startMs"',
       'there is no such field. The fields here are brokers',
     ],
-    ['run/1', 'run/7', '“isrscope-run/7” needs a newer version of isrscope'],
+    ['run/1', 'run/8', '“isrscope-run/8” needs a newer version of isrscope'],
     ['null', '['.repeat(100_000), 'nested more than 32 levels'],
   ])('case %#: %j', async (from, to, message) => {
     expect(await messageFor(changed(from, to))).toContain(message);

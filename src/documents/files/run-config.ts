@@ -3,24 +3,26 @@ import { BROKERS_MAX } from '#base/limits';
 import { InputError } from '#base/input/input-error';
 import type { ClusterConfig } from '#sim/core/model';
 import { validate } from '#base/input/validate';
-import { upgradeConfig } from '#documents/migrations/config';
+import { impliedBy, upgradeConfig } from '#documents/migrations/config';
 import { NEWEST } from '#documents/migrations/versions';
 import { commonConfigEntries } from '#sim/models/common/config';
 import type { ModelDefinition } from '#sim/models/common/model-definition';
 import { kafkaDefaults, settingsOf } from '#sim/models/kafka/defaults';
 import { kafkaDefinition } from '#sim/models/kafka/definition';
 import {
+  isAtLeast,
   isKnownVersion,
   nearestVersion,
   NEWEST_VERSION,
   parseVersion,
-  rulesOf,
+  usesZooKeeper,
+  type MetadataMode,
 } from '#sim/models/kafka/versions';
 import { withBrokerList, withKafkaNames } from './config-shorthand';
 import { isObject, type Fields } from '#sim/core/fields';
 import checks from '#texts/config-checks';
 import t from '#texts/files';
-import { fieldOf, normalize, withoutField } from './normalize';
+import { fieldOf, normalize, readField, withoutField } from './normalize';
 import { withPlacement } from './placement-shorthand';
 import { withTopicDefaults } from './topic-shorthand';
 
@@ -46,7 +48,7 @@ export function completeConfig(
   const schema = model.configSchema;
   if (!isObject(typed)) return typed;
   const isKafka = model.id === kafkaDefinition.id;
-  const { config, version } = isKafka ? withVersion(typed) : { config: typed, version: null };
+  const { config, named } = isKafka ? withVersion(typed) : { config: typed, named: null };
   const listed = withBrokerList(config);
   const normalized = normalize(
     schema,
@@ -59,9 +61,10 @@ export function completeConfig(
     ? given['brokers']
     : base.brokers;
   const defaults = {
-    ...base,
+    ...(isKafka
+      ? kafkaBase(base, brokers.slice(0, BROKERS_MAX), named && impliedBy(named, fileVersion))
+      : base),
     minInsyncReplicas: Math.min(base.minInsyncReplicas, brokers.length),
-    ...(isKafka ? { kafka: kafkaSettings(base, brokers.slice(0, BROKERS_MAX), version) } : {}),
   };
   const completed = withTopicDefaults(withBothClientLists(given), { ...defaults, brokers });
   return withDefaults(completed, defaults);
@@ -82,28 +85,56 @@ function withBothClientLists(config: Fields): Fields {
   return { ...config, clients: { ...clients, ...lists } };
 }
 
-function kafkaSettings(base: ClusterConfig, brokers: readonly number[], version: string | null) {
+/** The base for these brokers, with the rules and the defaults of the version that the configuration names. */
+function kafkaBase(
+  base: ClusterConfig,
+  brokers: readonly number[],
+  implied: ReturnType<typeof impliedBy> | null,
+) {
   const settings = settingsOf(base);
   return {
-    ...settings,
-    replicas: brokers,
-    metadataMs: kafkaDefaults(brokers).metadataMs,
-    behaviour: version === null ? settings.behaviour : rulesOf(version),
+    ...base,
+    replicaLagTimeMaxMs: implied?.replicaLagTimeMaxMs ?? base.replicaLagTimeMaxMs,
+    kafka: {
+      ...settings,
+      ...implied?.kafka,
+      replicas: brokers,
+      metadataMs: kafkaDefaults(brokers).metadataMs,
+      behaviour: implied?.behaviour ?? settings.behaviour,
+    },
   };
 }
 
-/** Reads `kafka.version`, which selects the defaults of the behaviour switches. A run names it unless it is the newest. */
-function withVersion(typed: Fields): { config: Fields; version: string | null } {
+/** Reads `kafka.version` and `kafka.zookeeper`, which select rules and defaults. A run names its version unless it is the newest. */
+function withVersion(typed: Fields): {
+  config: Fields;
+  named: { version: string; mode: MetadataMode } | null;
+} {
   const kafka = fieldOf(typed, 'kafka');
   const isShorthand = typeof kafka === 'string' || typeof kafka === 'number';
   const given = isShorthand ? kafka : fieldOf(kafka, 'version');
-  if (given === undefined) return { config: typed, version: null };
-  const version = versionNamed(given, isShorthand ? 'config.kafka' : 'config.kafka.version');
+  const path = isShorthand ? 'config.kafka' : 'config.kafka.version';
+  const zooKeeper = fieldOf(kafka, 'zookeeper');
+  if (given === undefined && zooKeeper === undefined) return { config: typed, named: null };
+  const version = given === undefined ? NEWEST_VERSION : versionNamed(given, path);
   const settings = {
-    ...(isObject(kafka) && withoutField(kafka, 'version')),
+    ...(isObject(kafka) && withoutField(withoutField(kafka, 'version'), 'zookeeper')),
     ...(version !== NEWEST_VERSION && { version }),
   };
-  return { config: { ...withoutField(typed, 'kafka'), kafka: settings }, version };
+  return {
+    config: { ...withoutField(typed, 'kafka'), kafka: settings },
+    named: { version, mode: zooKeeper === undefined ? 'usual' : modeNamed(zooKeeper, version) },
+  };
+}
+
+function modeNamed(zooKeeper: unknown, version: string): MetadataMode {
+  const path = 'config.kafka.zookeeper';
+  if (readField(v.boolean(), zooKeeper, path)) {
+    if (isAtLeast(version, '4.0')) throw new InputError(path, t().zooKeeperRemoved(version));
+    return 'zookeeper';
+  }
+  if (usesZooKeeper(version)) throw new InputError(path, t().kraftNotModelled(version));
+  return 'usual';
 }
 
 function versionNamed(typed: unknown, path: string): string {

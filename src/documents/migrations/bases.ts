@@ -14,12 +14,25 @@ export interface Base {
   readonly name: string;
   readonly modelId: string;
   readonly config: ClusterConfig;
+  /** The version of a lesson file in which `kafka: VERSION` means what it means with this base. */
+  readonly version: number;
 }
 
 /** The first base of a model is that of a document which names none, and new documents are written with it. */
 export const BASES: readonly Base[] = [
-  { name: 'kafka/3', modelId: 'kafka', config: kafkaCluster() },
-  { name: 'kafka/2', modelId: 'kafka', config: kafkaCluster({ kafka: { exactLogStart: false } }) },
-  { name: 'kafka/1', modelId: 'kafka', config: kafkaCluster({ kafka: SETTINGS_UP_TO_0_6 }) },
-  { name: 'minikafka/1', modelId: 'minikafka', config: miniKafkaBasics.defaultConfig },
+  { name: 'kafka/4', modelId: 'kafka', version: 7, config: kafkaCluster() },
+  { name: 'kafka/3', modelId: 'kafka', version: 6, config: kafkaCluster() },
+  {
+    name: 'kafka/2',
+    modelId: 'kafka',
+    version: 6,
+    config: kafkaCluster({ kafka: { exactLogStart: false } }),
+  },
+  {
+    name: 'kafka/1',
+    modelId: 'kafka',
+    version: 6,
+    config: kafkaCluster({ kafka: SETTINGS_UP_TO_0_6 }),
+  },
+  { name: 'minikafka/1', modelId: 'minikafka', version: 6, config: miniKafkaBasics.defaultConfig },
 ];

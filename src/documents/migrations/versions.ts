@@ -1,9 +1,9 @@
 /** The version in which each kind of data is written. Every version from 1 up to it can be read. */
 export const NEWEST = {
   /** A run file, and the head of a stored run. */
-  run: 6,
-  lesson: 6,
-  playlist: 8,
+  run: 7,
+  lesson: 7,
+  playlist: 9,
   work: 1,
   homework: 3,
   submission: 3,

@@ -376,3 +376,18 @@ test('a loss fails the check even if nobody reads its output @full', async () =>
   child.stdout.destroy();
   expect(await once(child, 'exit')).toEqual([1, null]);
 });
+
+test.each([
+  ['producers: app delivery.timeout.ms=5', 4],
+  ['producers:\n  - one acks=1\n  - two request.timeout.ms=soon', 6],
+  ['producers: app\nconsumers: app', 5],
+  ['consumers: app fetch.max.wait.ms=-1', 4],
+  ['replica.selector.class: RackAwareReplicaSelector', 4],
+])('reports a lesson’s %j, which only the model rejects, on line %i', async (setting, line) => {
+  const head = `---\ntitle: Mine\nbrokers: 3\n${setting}\nmin.insync.replicas: 2\n---`;
+  const { stderr } = await cli([
+    'run',
+    file('setting.md', `${head}\n## One\n~~~run\nwait 1s\n~~~`),
+  ]);
+  expect(stderr).toContain(`(line ${line})`);
+});

@@ -9,7 +9,7 @@ import { happenNext } from '#sim/models/kafka/rules/clock';
 import { kafkaCluster } from '#sim/models/kafka/scenario-config';
 import { Sim } from '#sim/models/kafka/sim';
 import type { KafkaState } from '#sim/models/kafka/state';
-import { knownVersionFor, versionSettings } from '#sim/models/kafka/versions';
+import { defaultsOf, knownVersionFor, versionSettings } from '#sim/models/kafka/versions';
 import { roundRobinPlacement } from '#sim/models/kafka/zones/placement';
 import { hasElr, isIdempotent, type CheckSettings } from './settings';
 
@@ -26,6 +26,7 @@ export function configOf(settings: CheckSettings): KafkaConfig {
   // The settings do not say whether the cluster has ZooKeeper, which matters only with unclean elections.
   const mode = settings.unclean ? 'unknown' : 'usual';
   const { behaviour, ...version } = versionSettings(knownVersionFor(settings.kafka), mode);
+  const defaults = defaultsOf(settings.kafka, mode);
   const producerConfig = {
     acks: settings.acks,
     'enable.idempotence': isIdempotent(settings),
@@ -33,9 +34,10 @@ export function configOf(settings: CheckSettings): KafkaConfig {
     'linger.ms': 0,
   };
   return {
-    ...kafkaCluster({ brokers, minIsr: settings.minIsr }),
+    ...kafkaCluster({ brokers, minIsr: settings.minIsr, lagMs: defaults.replicaLagTimeMaxMs }),
     kafka: {
       ...kafkaDefaults(brokers),
+      ...defaults.kafka,
       ...roundRobinPlacement(brokers, settings.zones, settings.controllers),
       uncleanLeaderElection: settings.unclean,
       ...version,

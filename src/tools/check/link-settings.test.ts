@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { cli } from '#hosts/cli/testing/terminal';
+import { configOf } from './cluster';
 import { queryOf, readQuery } from './link-settings';
 import { findSettings } from './settings-text/findings';
 import { resolveSettings } from './settings-text/read-settings';
@@ -64,4 +65,19 @@ test('a version whose rules are not known is uncertain, and no row is green', as
     lossesIn(known).map((loss) => (loss === false ? 'unknown' : loss)),
   );
   expect(resolveSettings(findSettings('Kafka version: 9.9.0')).alternatives.kafka).toEqual(['4.4']);
+});
+
+test.each([
+  ['kafka=0.10', true],
+  ['kafka=0.10&unclean=false', false],
+  ['kafka=0.11', false],
+])('with %s, unclean election is %s', (query, unclean) => {
+  expect(readQuery(query).settings.unclean).toBe(unclean);
+});
+
+test('the searched cluster has the timeouts of its version', () => {
+  expect(configOf(readQuery('kafka=2.4').settings)).toMatchObject({
+    replicaLagTimeMaxMs: 10_000,
+    kafka: { brokerSessionTimeoutMs: 6_000 },
+  });
 });

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { BROKERS_MAX } from '#base/limits';
 import { whole } from '#base/input/schemas';
 import {
+  defaultsOf,
   isAtLeast,
   isKnownVersion,
   minorVersionOf,
@@ -80,12 +81,14 @@ export function clearsElr(settings: CheckSettings, { minIsr }: Partial<CheckSett
   return hasElr(settings) && minIsr !== undefined;
 }
 
-/** Changed settings. Another version has ELR as a new cluster does, on from 4.1, unless it had been turned off. */
+/** Changed settings. ELR and unclean election get the defaults of another version, unless they had been changed. */
 export function withChange(settings: CheckSettings, change: Partial<CheckSettings>): CheckSettings {
   if (change.kafka === undefined) return { ...settings, ...change };
   const isTurnedOff = rulesOf(settings.kafka).eligibleLeaderReplicas && !settings.elr;
+  const uncleanIn = (version: string) => defaultsOf(version).kafka.uncleanLeaderElection;
   return {
     ...settings,
+    ...(settings.unclean === uncleanIn(settings.kafka) && { unclean: uncleanIn(change.kafka) }),
     elr: rulesOf(change.kafka).eligibleLeaderReplicas && !isTurnedOff,
     ...change,
   };

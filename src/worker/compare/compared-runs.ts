@@ -20,6 +20,7 @@ import { differenceId, differenceTexts } from '#content/comparisons/model-differ
 import { loadModel, openTrack } from '#sim/models/load';
 import { replayScript, type Script } from '#analysis/frames/subject/script';
 import { withProgress } from '../tasks/long-task';
+import { keptSettingsOf } from '#analysis/compare/kept-settings';
 import { withLastLoss } from '#analysis/compare/last-loss';
 import { withLastPause } from '#analysis/compare/last-pause';
 import {
@@ -46,6 +47,7 @@ type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs' | 'loader'>;
 interface ComparedTexts {
   readonly title: string;
   readonly names: Pair<RunName>;
+  readonly keptSettings?: string | null;
   readonly outcomes?: Pair<string>;
   readonly steps?: ComparisonInfo['steps'];
 }
@@ -178,7 +180,11 @@ async function twoConfigurations(
     instants: alignByTime(tracks),
     texts() {
       const names = namesBySetting(tracks, changes);
-      return { title: t().changedRun(title(), names[1].name), names };
+      return {
+        title: t().changedRun(title(), names[1].name),
+        names,
+        keptSettings: keptSettingsOf(changed, changes),
+      };
     },
     differsFromLink: isDifferent,
     hitsOtherMessages: messagesHit(changed) !== messagesHit(track),

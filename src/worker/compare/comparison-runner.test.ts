@@ -150,6 +150,16 @@ describe('any run', () => {
     expect(sentences[0]).toBe('The leader epoch is 0 in Kafka 4.4, but 1 in Kafka 2.7.');
   });
 
+  test('keeps its settings in another version, and names the defaults that differ', async () => {
+    const source = sourceOfHash('#/compare/dead-follower~generation=0.10');
+    const { comparison } = await openTab({ loaders: scenarioLoaders }).ask({
+      type: 'openComparison',
+      source,
+    });
+    expect(comparison.sides[1].name).toMatch(/same settings/);
+    expect(comparison.keptSettings).toMatch(/keeps.*unclean\.leader\.election\.enable=true/);
+  });
+
   test('is compared with a branch that is no longer open, and nothing is stored', async () => {
     const own = openTab({ loaders: scenarioLoaders });
     await own.ask({ type: 'openScenario', scenarioId: 'slow-follower', at: 0 });

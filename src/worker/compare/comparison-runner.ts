@@ -53,7 +53,7 @@ export class ComparisonRunner {
     const current = await this.comparisonOf(source);
     const { runs } = current;
     const { tracks, instants, kip } = runs;
-    const { title, names, outcomes, steps = [] } = runs.texts();
+    const { title, names, outcomes, steps = [], keptSettings = null } = runs.texts();
     const harms = outcomes === undefined ? compareRuns(tracks) : null;
     current.found ??= await withProgress(
       findingDifferences(tracks, instants, runs.focus),
@@ -63,6 +63,7 @@ export class ComparisonRunner {
     const comparison: ComparisonInfo = {
       title,
       verdict: harms && verdictOf(harms, names, tracks[0].partitionNames),
+      keptSettings,
       sides: mapPair(tracks, ({ rows, end }, side) => ({
         name: names[side].name,
         phrase: names[side].phrase,

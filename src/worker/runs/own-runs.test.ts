@@ -172,7 +172,7 @@ describe('run files', () => {
       field: 'commands',
       reason: 'is missing',
     });
-    expect(await fail({ ...file, format: 'isrscope-run/7' })).toMatchObject({ kind: 'version' });
+    expect(await fail({ ...file, format: 'isrscope-run/8' })).toMatchObject({ kind: 'version' });
     expect(await fail({ format: 'a cake' })).toMatchObject({ kind: 'input', field: 'format' });
     expect(await fail([])).toMatchObject({ kind: 'input' });
     const broken = await tab.fail({ type: 'importRun', text: '{' });

@@ -184,7 +184,7 @@ describe('what is stored and cannot be used', () => {
 
   test('a run of a newer version is left alone', async () => {
     const world = await tampered((values, runId) => {
-      values.set(`run/${runId}`, '{"version":7,"title":"From the future","shape":{}}');
+      values.set(`run/${runId}`, '{"version":8,"title":"From the future","shape":{}}');
     });
     const { run } = await world.tab.ask({ type: 'openLast' });
     expect(run.storage.trouble).toMatchObject({ kind: 'newer-version', runId: world.runId });

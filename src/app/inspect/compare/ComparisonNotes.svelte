@@ -20,6 +20,7 @@
   {#if verdict !== null && (verdict.harm.length > 1 || verdict.price.length > 1)}
     <p data-testid="whole-verdict">{paragraph([...verdict.harm, ...verdict.price])}</p>
   {/if}
+  {#if info.keptSettings !== null}<p>{info.keptSettings}</p>{/if}
   {#if info.differences.length > 0}
     <details data-testid="difference-list">
       <summary>{t().differenceList(info.differences.length)}</summary>

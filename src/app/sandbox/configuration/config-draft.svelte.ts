@@ -9,10 +9,11 @@ export class ConfigDraft {
   private readonly form = $derived.by(() => configFormOf(this.modelId));
 
   readonly fields = $derived.by(() => this.form.fields(this.base));
-  readonly values: FieldValues = $derived({
+  readonly values: FieldValues = $derived.by(() => ({
     ...Object.fromEntries(this.fields.map(({ name, start }) => [name, start])),
+    ...this.form.following?.(this.typed, this.base),
     ...this.typed,
-  });
+  }));
   readonly changed = $derived(this.fields.filter(({ name, start }) => this.values[name] !== start));
   private readonly parsed = $derived.by(() => this.form.parse(this.values, this.base));
   /** Null while there is a `problem`. */

@@ -316,3 +316,20 @@ describe('follower reads', () => {
     await expect(openTrack('kafka', parsed.config)).rejects.toThrow('needs a zone');
   });
 });
+
+it('gives a chosen version its defaults, and keeps the sandbox’s lag limit', async () => {
+  const old = await choose(await openTrack('kafka', newSandbox().config), 'Kafka 0.10');
+  expect(old.config).toMatchObject({
+    replicaLagTimeMaxMs: 10_000,
+    kafka: { uncleanLeaderElection: true, brokerSessionTimeoutMs: 6_000 },
+  });
+  expect((await choose(old, 'Kafka 4.4')).config).toMatchObject({
+    replicaLagTimeMaxMs: 10_000,
+    kafka: { uncleanLeaderElection: false, brokerSessionTimeoutMs: 9_000 },
+  });
+});
+
+it('starts a sandbox with one partition or several with a lag limit of 10 s', () => {
+  for (const { config } of [newSandbox(), newClusterSandbox()])
+    expect(config.replicaLagTimeMaxMs).toBe(10_000);
+});

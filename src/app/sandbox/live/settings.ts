@@ -5,7 +5,7 @@ import type { FieldValues } from '#sim/models/common/command-definition';
 import { configFormOf } from '#sim/models/config-forms';
 import { GENERATIONS } from '#sim/models/kafka/versions';
 import t from '#texts/live-sandbox';
-import { newSandbox } from '../new-sandbox';
+import { LAG_LIMIT_MS, newSandbox } from '../new-sandbox';
 import {
   currentConfig,
   shownTopic,
@@ -43,7 +43,7 @@ export function settingsOf(run: Cluster, frame: ShownFrame): readonly Setting[] 
   const { view } = frame;
   const { controller } = view;
   return [
-    versionSetting(run, restart),
+    versionSetting(run, frame, restart),
     ...sizeSettings(run, frame, restart),
     ...(controller === null ? [] : [logDirsSetting(view, restart), zonesSetting(view, restart)]),
     ...readSettings(run, view, restart),
@@ -51,7 +51,20 @@ export function settingsOf(run: Cluster, frame: ShownFrame): readonly Setting[] 
   ];
 }
 
-function versionSetting(run: Cluster, restart: Restart): Setting {
+/** Settings that are at their defaults get those of the new version, except for the sandbox's own lag limit. */
+function versionChanges(run: Cluster, frame: ShownFrame, generation: string): FieldValues {
+  const config = currentConfig(run, frame);
+  return {
+    ...configFormOf(run.modelId).following?.({ generation }, config),
+    ...(config.replicaLagTimeMaxMs === LAG_LIMIT_MS && {
+      replicaLagTimeMaxMs: String(LAG_LIMIT_MS),
+    }),
+    generation,
+    'kafka.behaviour.eligibleLeaderReplicas': '',
+  };
+}
+
+function versionSetting(run: Cluster, frame: ShownFrame, restart: Restart): Setting {
   const versionField = ({ modelId, config }: Cluster) =>
     configFormOf(modelId)
       .fields(config)
@@ -78,7 +91,7 @@ function versionSetting(run: Cluster, restart: Restart): Setting {
           .map(({ value, label }) => ({
             label: label === value ? `Kafka ${value}` : label,
             isCurrent: value === field.start,
-            change: restart({ generation: value, 'kafka.behaviour.eligibleLeaderReplicas': '' }),
+            change: () => restart(versionChanges(run, frame, value))(),
           }));
   const choices = [...versions, mini];
   const label = (choices.find(({ isCurrent }) => isCurrent) ?? mini).label;

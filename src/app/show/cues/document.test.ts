@@ -111,7 +111,7 @@ test.each([
   ['replica.lag.time.max.ms: 5s', 'replica.lag.time.max.ms=5000'],
   ['broker.session.timeout.ms: 3s', 'broker.session.timeout.ms=3000'],
   ['unclean.leader.election.enable: true', 'unclean.leader.election.enable=true'],
-  ['kafka: 3.9', 'Kafka 3.9'],
+  ['kafka: 3.9', 'Kafka 3.9 with the same settings'],
 ])('a replay takes %s', async (setting, name) => {
   const { cues, problems } = await documentOf(`${LOSS}## Again\n${block('replay', setting)}`);
   expect(problems).toEqual([]);

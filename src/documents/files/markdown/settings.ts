@@ -10,7 +10,7 @@ import { initialClients } from '#sim/models/kafka/client-schemas';
 import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '#sim/models/kafka/commands/client-settings';
 import { configSchema } from '#sim/models/kafka/config-schema';
 import { settingsOf } from '#sim/models/kafka/defaults';
-import { KAFKA_NAMES, kafkaNameOf } from '../config-shorthand';
+import { fieldOfKafkaName, KAFKA_NAMES, kafkaNameOf } from '../config-shorthand';
 import { isObject, type Fields } from '#sim/core/fields';
 import { matchingName } from '../names';
 import { fieldOf, readField } from '../normalize';
@@ -31,7 +31,7 @@ const CLIENTS = ['producers', 'consumers'] as const;
 /** The names of each part of a configuration, by its path. `startMs` is in two, and means the first. */
 const PARTS = new Map<string, readonly string[]>([
   ['config', COMMON],
-  ['config.kafka', [...Object.keys(KAFKA), ...KAFKA_NAMES, ...FACTOR]],
+  ['config.kafka', [...Object.keys(KAFKA), ...KAFKA_NAMES, ...FACTOR, 'zookeeper']],
   ['config.kafka.behaviour', Object.keys(KAFKA.behaviour.entries)],
   ['config.clients', CLIENTS],
 ]);
@@ -85,9 +85,7 @@ export function configOf(
       throw errorAt(node.line, unknownSetting(given, known, isKafka));
     }
     reading.lines.add(`${path}.${name}`, node.line, given);
-    const field = KAFKA_NAMES.includes(name)
-      ? Object.keys(KAFKA).find((each) => kafkaNameOf(each) === name)
-      : undefined;
+    const field = fieldOfKafkaName(name);
     if (field !== undefined) reading.lines.add(`${path}.${field}`, node.line, given);
     const { value } = node;
     if (name === 'producers' || name === 'consumers') {
@@ -118,9 +116,11 @@ export function configOf(
       kafka['replicas'] = readingLine(node.line, () => replicasOf(value, brokers ?? 3));
     } else (path === 'config' ? config : kafka)[name] = settingValue(name, value);
   }
-  return completeConfig(modelOf(reading.modelId), config, {
-    base: (base ?? usualBase(reading.modelId)).config,
-  });
+  return completeConfig(
+    modelOf(reading.modelId),
+    config,
+    originOf(base ?? usualBase(reading.modelId)),
+  );
 }
 
 /** Whether a key is a setting, or is meant to be one. */
@@ -160,6 +160,10 @@ function unknownSetting(given: string, known: readonly string[], isKafka: boolea
   );
 }
 
+function originOf({ config, version }: Base) {
+  return { base: config, version };
+}
+
 /** The base of a document that names none. */
 function usualBase(modelId: string): Base {
   const base = BASES.find((each) => each.modelId === modelId);
@@ -173,7 +177,7 @@ export function settingsFor(modelId: string, config: ClusterConfig): Fields {
   const named = version === undefined ? {} : { kafka: version };
   const base = usualBase(modelId);
   const typed = { brokers: config.brokers, ...named };
-  const from = readConfig(modelOf(modelId), typed, { base: base.config });
+  const from = readConfig(modelOf(modelId), typed, originOf(base));
   const differences = differencesOf({ ...from, brokers: base.config.brokers }, config);
   return { base: base.name, ...named, ...differences };
 }

@@ -20,6 +20,8 @@ export interface ConfigForm<Config> {
   fields(config: Config): readonly ConfigField[];
   /** The configuration that was typed, or the first input that is no whole number. The rest comes from `base`. */
   parse(values: FieldValues, base: Config): { config: Config } | { problem: FieldProblem };
+  /** The inputs of a new cluster that follow what was `typed`, as a default follows the version. */
+  following?(typed: FieldValues, base: Config): FieldValues;
 }
 
 const NUMBERS = [

@@ -18,6 +18,7 @@ import checks from '#texts/config-checks';
 import t from '#texts/kafka-config';
 import replicaCommands from '#texts/replica-commands';
 import { parseTopics, topicFields, withTopicSettings } from './topics/topics-form';
+import { defaultFieldsOf } from './version-fields';
 import {
   isKnownVersion,
   KAFKA_VERSIONS,
@@ -55,6 +56,13 @@ export const configForm: ConfigForm<KafkaConfig> = {
     if ('problem' in parsed) return parsed;
     const kafka = parseLogDirs(values, parsed.config, base);
     return { config: { ...parsed.config, kafka } };
+  },
+  following({ generation = MIXED }, base) {
+    if (generation === MIXED) return {};
+    const before = defaultFieldsOf(versionOf(settingsOf(base)).version);
+    const starts = new Map(configForm.fields(base).map(({ name, start }) => [name, start]));
+    const after = Object.entries(defaultFieldsOf(generation));
+    return Object.fromEntries(after.filter(([name]) => starts.get(name) === before[name]));
   },
 };
 

@@ -55,6 +55,8 @@ const behaviour = v.strictObject({
   epochEntryAtElection: v.boolean(),
   /** A removal from the ISR by the controller begins a new leader epoch (before KAFKA-15021). */
   epochBumpOnShrink: v.boolean(),
+  /** A shrink that the leader proposes begins a new leader epoch (KRaft before KAFKA-15021). */
+  epochBumpOnProposal: v.boolean(),
   /** A leader does not cap min.insync.replicas at the number of replicas (before 3.7). */
   uncappedMinIsr: v.boolean(),
   /** A new leader reports its high watermark as the latest offset even if it may be stale (before KIP-207). */
@@ -143,7 +145,7 @@ const settings = v.strictObject({
   showRoutine: v.boolean(),
   /**
    * The Kafka version that the run is called after, such as `3.9` or `3.9.0`. It chooses the switches that a file omits
-   * from `behaviour`. Absent: 4.4.
+   * from `behaviour`, and the defaults that differ between versions. Absent: 4.4.
    */
   version: v.exactOptional(text(8, 3)),
   /** Switches that restore single rules of older versions. */

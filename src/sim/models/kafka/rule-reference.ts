@@ -506,8 +506,12 @@ export const kafkaRules = {
       },
       'EL-9': {
         statement:
-          'A change to the ISR, the ELR or the recovery state raises only the partition epoch. Before Kafka 3.6, the controller also raised the leader epoch when it removed a follower from the ISR.',
-        sources: ['PartitionRegistration.merge', 'KAFKA-15021'],
+          'A change to the ISR, the ELR or the recovery state raises only the partition epoch. Before Kafka 3.6, the controller also raised the leader epoch when it removed a follower from the ISR. A KRaft controller did so even for a shrink that the leader had proposed.',
+        sources: [
+          'PartitionRegistration.merge',
+          'PartitionChangeBuilder.triggerLeaderEpochBumpIfNeeded',
+          'KAFKA-15021',
+        ],
       },
     },
     'Eligible leader replicas (ELR)': {

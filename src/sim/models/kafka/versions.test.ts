@@ -26,6 +26,8 @@ const CHANGES: readonly [Rule, string, string, boolean][] = [
   ['eligibilityCheck', '3.2.3', '3.3.0', true],
   ['brokerEpochCheck', '3.4.1', '3.5.0', true],
   ['epochBumpOnShrink', '3.5.2', '3.6.0', false],
+  ['epochBumpOnProposal', '3.2.3', '3.3.0', true],
+  ['epochBumpOnProposal', '3.5.2', '3.6.0', false],
   ['strictMinIsr', '3.6.2', '3.7.0', true],
   ['uncappedMinIsr', '3.6.2', '3.7.0', false],
   ['uncleanElectionSetting', '3.8.1', '3.9.0', true],
@@ -86,6 +88,14 @@ describe('the form', () => {
     );
   });
 
+  test('lets a default follow the version, and keeps a value that was changed', () => {
+    const base = { ...defaultConfig, replicaLagTimeMaxMs: 5_000 };
+    expect(configForm.following?.({ generation: '0.10' }, base)).toEqual({
+      'kafka.uncleanLeaderElection': 'true',
+      'kafka.brokerSessionTimeoutMs': '6000',
+    });
+  });
+
   test('rejects a version that is not known', () => {
     expect(parse('9.9')).toHaveProperty('problem.reason', expect.stringMatching(/9\.9.* 4\.4\./));
   });
@@ -114,4 +124,21 @@ test.each([
       .eventsOf('RegistrationRefused').length > 0;
   expect(restarted({ type: 'shutdown', broker: 2 })).toBe(isRejected);
   expect(restarted({ type: 'crash', node: 2 })).toBe(true);
+});
+
+test.each([
+  ['3.2', 'usual', 0],
+  ['3.3', 'usual', 1],
+  ['3.5', 'usual', 1],
+  ['3.5', 'zookeeper', 0],
+  ['3.6', 'usual', 0],
+] as const)('in Kafka %s (%s), a shrink by the leader ends in epoch %i', (version, mode, epoch) => {
+  const run = new Run({ behaviour: rulesOf(version, mode) });
+  const link = { type: 'setLink', from: 3, to: 1 } as const;
+  run.then({ ...link, state: 'cut' }, { type: 'produce', acks: '1', values: ['a'] }, clock(50_000));
+  expect(run.registered).toMatchObject({ leader: 1, isr: [1, 2], leaderEpoch: epoch });
+  // A response with the new epoch does not confirm the shrink (LR-2), so the leader learns it from the metadata.
+  expect(run.eventsOf('AlterPartitionFailed')).toHaveLength(epoch);
+  run.then({ ...link, state: 'open' }, clock(40_000));
+  expect(run.registered).toMatchObject({ leader: 1, isr: [1, 2, 3], leaderEpoch: epoch });
 });

@@ -1,5 +1,5 @@
-/** Which rules each version of Kafka has. The simulator, the check and the log reader all ask {@link rulesOf}. */
-import type { KafkaBehaviour, KafkaSettings } from './config-schema';
+/** Which rules and defaults each version of Kafka has. The simulator, the check and the log reader all ask here. */
+import type { KafkaBehaviour, KafkaConfig, KafkaSettings } from './config-schema';
 
 export type Rule = keyof KafkaBehaviour;
 
@@ -41,6 +41,8 @@ const HISTORY: Readonly<Record<Rule, RuleHistory>> = {
   epochEntryAtElection: { since: '2.0.1' },
   // KAFKA-15021: PartitionChangeBuilder.triggerLeaderEpochBumpIfNeeded.
   epochBumpOnShrink: { until: '3.6', withZooKeeper: true },
+  // The same method builds the change for an AlterPartition. With ZooKeeper, a leader's shrink kept the leader epoch.
+  epochBumpOnProposal: { until: '3.6', withZooKeeper: false },
   // KAFKA-15583: Partition.effectiveMinIsr.
   uncappedMinIsr: { until: '3.7' },
   // KIP-207: Partition.fetchOffsetForTimestamp returns OFFSET_NOT_AVAILABLE.
@@ -84,15 +86,38 @@ export type MetadataMode = (typeof MODES)[number];
  * unclean.leader.election.enable counts, because ZooKeeper would heed it and lose records.
  */
 export function rulesOf(version: string, mode: MetadataMode = 'usual'): KafkaBehaviour {
-  const usesZooKeeper = mode === 'zookeeper' || !isAtLeast(version, '3.3');
   const isOn = (rule: Rule): boolean => {
     const history = HISTORY[rule];
     if (rule === 'uncleanElectionSetting' && mode === 'unknown') return true;
-    if (usesZooKeeper && history.withZooKeeper !== undefined) return history.withZooKeeper;
+    if (usesZooKeeper(version, mode) && history.withZooKeeper !== undefined)
+      return history.withZooKeeper;
     if ('until' in history) return !isAtLeast(version, history.until);
     return isAtLeast(version, history.since) && version !== history.except;
   };
   return Object.fromEntries(RULES.map((rule) => [rule, isOn(rule)])) as KafkaBehaviour;
+}
+
+export function usesZooKeeper(version: string, mode: MetadataMode = 'usual'): boolean {
+  return mode === 'zookeeper' || !isAtLeast(version, '3.3');
+}
+
+export type VersionDefaults = Pick<KafkaConfig, 'replicaLagTimeMaxMs'> & {
+  readonly kafka: Pick<KafkaSettings, 'uncleanLeaderElection' | 'brokerSessionTimeoutMs'>;
+};
+
+/** The modelled broker settings whose defaults differ between versions, from `Defaults` in KafkaConfig.scala. */
+export function defaultsOf(version: string, mode?: MetadataMode): VersionDefaults {
+  // KIP-537 raised both timeouts.
+  const hasLongTimeouts = isAtLeast(version, '2.5');
+  const zooKeeperSessionTimeoutMs = hasLongTimeouts ? 18_000 : 6_000;
+  return {
+    replicaLagTimeMaxMs: hasLongTimeouts ? 30_000 : 10_000,
+    kafka: {
+      // KIP-106.
+      uncleanLeaderElection: !isAtLeast(version, '0.11'),
+      brokerSessionTimeoutMs: usesZooKeeper(version, mode) ? zooKeeperSessionTimeoutMs : 9_000,
+    },
+  };
 }
 
 /** The release in which a rule changed. */
@@ -173,9 +198,10 @@ export interface RunVersion {
 /** The version that a run names. A run that names none is called after the generation whose rules it has, or else the newest. */
 export function versionOf({ version, behaviour }: Versioned): RunVersion {
   if (version !== undefined) {
-    const changed = rulesChangedFrom(version, behaviour).filter(
-      (rule) => rule !== 'eligibleLeaderReplicas' || !isAtLeast(version, '4.0'),
-    );
+    const changed = rulesChangedFrom(version, behaviour)
+      .filter((rule) => rule !== 'eligibleLeaderReplicas' || !isAtLeast(version, '4.0'))
+      // A stored run keeps its name without this switch.
+      .filter((rule) => rule !== 'epochBumpOnProposal' || behaviour[rule]);
     return { version, changedRules: changed.length };
   }
   const generation = generationOf(behaviour);

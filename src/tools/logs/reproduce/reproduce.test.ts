@@ -29,6 +29,11 @@ it.each([
   expect(reproduced(wanted).assumed).toContain(version);
 });
 
+it('in KRaft 3.5, a shrink that begins a leader epoch is a follower that lags', () => {
+  const run = reproduced(goal('1@0{1,2,3} 1@1{1,2}', { version: '3.5' }));
+  expect(changesOf(run)).toMatchObject([{ cause: 'alterPartition', after: { leaderEpoch: 1 } }]);
+});
+
 function withLast(base: Goal, more: Partial<Target>): Goal {
   return { ...base, states: base.states.with(-1, { ...defined(base.states.at(-1)), ...more }) };
 }

@@ -85,7 +85,10 @@ class Route {
     const leaving = without(isr, wanted);
     if (!this.needsEpoch) return this.remove(leader, leaving);
     const follower = leaving[0] ?? without(isr, [leader]).at(-1);
-    if (follower !== undefined && this.trial.state.settings.behaviour.epochBumpOnShrink) {
+    const { epochBumpOnProposal, epochBumpOnShrink } = this.trial.state.settings.behaviour;
+    if (follower !== undefined && epochBumpOnProposal)
+      return this.remove(leader, leaving.length > 0 ? leaving : [follower]);
+    if (follower !== undefined && epochBumpOnShrink) {
       return takeDown(this.trial, follower, this.outageOf(follower));
     }
     const successor = replicas.find((broker) => broker !== leader && isr.includes(broker));

@@ -42,7 +42,7 @@ describe('a playlist as a text', () => {
     [
       'format',
       'open the talk in a newer version',
-      changed((value) => (value['format'] = 'isrscope-playlist/9')),
+      changed((value) => (value['format'] = 'isrscope-playlist/10')),
     ],
     ['format', '“isrscope-run/1” is not', changed((value) => (value['format'] = 'isrscope-run/1'))],
     ['title', 'is missing', changed((value) => delete value['title'])],

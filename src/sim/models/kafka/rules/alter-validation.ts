@@ -161,7 +161,7 @@ export function serveAlterPartition(sim: Sim, content: AlterPartitionContent): v
   const why = row(14, ...compared);
   const after = changePartition(
     sim,
-    { targetIsr: proposed, recovered: true },
+    { targetIsr: proposed, recovered: true, bumpsEpoch: sim.behaviour.epochBumpOnProposal },
     { cause: 'alterPartition', broker, why },
   );
   if (after === null) {

@@ -9,6 +9,7 @@ const HARMLESS = [
   'uncleanElectionSetting',
   'epochEntryAtElection',
   'epochBumpOnShrink',
+  'epochBumpOnProposal',
   'uncappedMinIsr',
   'staleLatestOffset',
   'fencingEndsSession',

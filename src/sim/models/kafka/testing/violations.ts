@@ -1,7 +1,7 @@
 // The walks use two or three brokers, one partition and Kafka's default timeouts. Over seeds 1 to 10, the median
 // number of walks to the first failure is between 2 and 1,154, and the largest is 4,422 (`brokerEpochCheck`). A
-// shorter failure may exist. No invariant depends on `uncleanElectionSetting`, `epochEntryAtElection` or
-// `epochBumpOnShrink`, which exist to replay recordings of older versions.
+// shorter failure may exist. No invariant depends on `uncleanElectionSetting`, `epochEntryAtElection`,
+// `epochBumpOnShrink` or `epochBumpOnProposal`, which exist to replay older versions.
 //
 // A change to the walk, to fast-check or to the model's timing finds other runs. Update these seeds and their
 // scenarios together.
