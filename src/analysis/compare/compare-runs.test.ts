@@ -118,11 +118,13 @@ describe('unclean elections', () => {
   });
 
   test.each(['3.3', '3.8'])(
-    'get no credit or blame in Kafka %s, which ignores them',
+    'are not offered, and get no credit or blame, in Kafka %s, which ignores them',
     async (version) => {
-      const { harm, price } = await enabled(version);
+      const track = await run(onlyAStaleReplicaIsLeft, version);
+      expect(otherSettingsOf(track).filter(({ name }) => name.startsWith('unclean'))).toEqual([]);
+      const { harm, price } = await whatIf(track, { 'kafka.uncleanLeaderElection': 'true' });
       expect(harm).toEqual([expect.stringContaining('about the same')]);
-      expect(price).toEqual([expect.stringContaining('the KRaft controller ignores')]);
+      expect(price).toEqual([]);
     },
   );
 });

@@ -80,10 +80,9 @@ export const SETTINGS: Readonly<Record<SettingName, Row>> = {
       ...part.views.flatMap(({ controller }) => controller?.uncleanLeaderElection ?? []),
       ...alteredValues(part, 'unclean.leader.election.enable').map(Boolean),
     ],
-    offered: () => [true, false],
-    tradeOff(value, _, { config }) {
-      if ('kafka' in config && !config.kafka.behaviour.uncleanElectionSetting)
-        return t().uncleanIgnored;
+    offered: ({ track }) => (ignoresUncleanSetting(track) ? [] : [true, false]),
+    tradeOff(value, _, track) {
+      if (ignoresUncleanSetting(track)) return null;
       return value === 'true' ? t().unclean : t().clean;
     },
   },
@@ -167,6 +166,10 @@ function partOf(track: TrackHandle, after: CommandNumber): Part {
   firstViews.set(track.config, first);
   const views = after === 0 ? first : viewsAt(track.lastFrameOf(after));
   return { track, views, commands: track.commands.slice(after) };
+}
+
+function ignoresUncleanSetting({ config }: TrackHandle): boolean {
+  return 'kafka' in config && !config.kafka.behaviour.uncleanElectionSetting;
 }
 
 function alteredValues({ commands }: Part, name: string): readonly number[] {

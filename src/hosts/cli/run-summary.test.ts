@@ -165,10 +165,6 @@ test.each<[RunFile, RegExp]>([
     },
     /Controller voter 1 is still down/,
   ],
-  [
-    { config: { kafka: { version: '3.7', uncleanLeaderElection: true } }, commands: [] },
-    /unclean\.leader\.election\.enable had no effect/,
-  ],
 ])('there is no all-clear for %j', async (file, words) => {
   const { end } = await printed(file);
   expect(end).toMatch(words);
@@ -290,4 +286,19 @@ test('--story prints the steps and the end, and adds them to the last line of --
   expect(await lastLine('--story')).toMatchObject({ story });
   expect(await lastLine()).not.toHaveProperty('story');
   expect((await printed({ commands: [] }, '--story')).events).toContain('This run has no steps');
+});
+
+test('the unclean setting is explained only where KRaft leaves a replica unelected', async () => {
+  const commands = [...STALE_FOLLOWER, wait(20_000), ...each('start', 3), wait(20_000)];
+  const kafka = { version: '3.7', uncleanLeaderElection: true, brokerSessionTimeoutMs: 9_000 };
+  expect((await printed({ config: { kafka }, commands: [] })).end).toMatch(ALL_CLEAR);
+  expect((await printed({ config: { kafka }, commands })).end).toMatch(/did not elect broker 3/);
+  const { end } = await printed({ config: { kafka: { ...kafka, zookeeper: true } }, commands });
+  expect(end).toMatch(/was lost: “new”/);
+  expect(end).not.toMatch(/KRaft/);
+});
+
+test('Kafka 0.10 holds an unclean election by default', async () => {
+  const commands = [...STALE_FOLLOWER, wait(20_000), ...each('start', 3), wait(20_000)];
+  expect((await printed({ config: { kafka: '0.10' }, commands })).end).toMatch(/was lost: “new”/);
 });

@@ -38,13 +38,17 @@ export function summaryOf(run: TrackHandle) {
   const troubles = [
     ...recordTroubles(run),
     ...partitions.flatMap((track) =>
-      about(track, [...waits(track), ...leaderlessTimes(track), ...isrTroubles(track)]),
+      about(track, [
+        ...waits(track),
+        ...leaderlessTimes(track),
+        ...passedOver(track),
+        ...isrTroubles(track),
+      ]),
     ),
     ...consumerJumps(run),
     ...lastingFaults(run),
     ...violations(run),
     ...raisedValuesOf(run),
-    ...ignoredSettings(run),
     ...deviations.map(({ sentence }) => sentence),
   ];
   const isAllClear = troubles.length === 0;
@@ -171,6 +175,22 @@ function leaderlessTimes({ rows, end }: TrackHandle): readonly string[] {
   ];
 }
 
+/** The replicas that a partition without a leader would have elected, had its controller heeded the topic's setting. */
+function passedOver({ end: { view } }: TrackHandle): readonly string[] {
+  const { controller, partition } = view;
+  if (partition.leader !== null || controller?.state !== 'running') return [];
+  if (!controller.uncleanLeaderElection || controller.heedsUncleanSetting) return [];
+  const { replicas, inOfflineLogDir = [] } = partition;
+  const ids = controller.brokers
+    .flatMap(({ brokerId, fenced, shuttingDown }) => (fenced || shuttingDown ? [] : brokerId))
+    .filter((id) => replicas.includes(id) && !inOfflineLogDir.includes(id));
+  return ids.length === 0
+    ? []
+    : [
+        `The controller did not elect ${brokersNamed(ids)}, because before Kafka 3.9, KRaft holds an unclean election only when an operator asks for one.`,
+      ];
+}
+
 function replicaChange(track: TrackHandle): readonly string[] {
   const [from, to] = [track.frame(0).after, track.end].map(({ view }) =>
     view.partition.replicas.join(', '),
@@ -250,12 +270,4 @@ function violations({ breaks, invariants }: TrackHandle): readonly string[] {
   const { size } = new Set(breaks.map(({ invariant }) => invariant));
   const end = `${size === 1 ? '' : ', the first'} at frame ${first.frame}: “${statement}”`;
   return counted(size, 'invariant', 'violated', end);
-}
-
-function ignoredSettings(run: TrackHandle): readonly string[] {
-  const isHeeded = !('kafka' in run.config) || run.config.kafka.behaviour.uncleanElectionSetting;
-  const isSet = eachPartition(run).some(({ end }) => end.view.controller?.uncleanLeaderElection);
-  return isSet && !isHeeded
-    ? ['unclean.leader.election.enable had no effect, because KRaft ignores it before Kafka 3.9.']
-    : [];
 }
