@@ -4,6 +4,7 @@ import { kafkaDefaults, settingsOf } from '#sim/models/kafka/defaults';
 import { kafkaDefinition } from '#sim/models/kafka/definition';
 import { sorted } from '#sim/models/kafka/state';
 import {
+  defaultsOf,
   isKnownVersion,
   knownVersionFor,
   versionOf,
@@ -27,7 +28,8 @@ export function configsFor(goal: Goal, replicas: Brokers): readonly KafkaConfig[
   const { states } = goal;
   const brokers = sorted(brokersOf(goal));
   const base = kafkaDefinition.defaultConfig;
-  const lagMs = goal.lagTimeMs ?? base.replicaLagTimeMaxMs;
+  const lagMs =
+    goal.lagTimeMs ?? (goal.version ? defaultsOf(goal.version) : base).replicaLagTimeMaxMs;
   const wantedMs = states.length < LONG_FROM_STATES ? SEND_INTERVAL_MS : LONG_SEND_INTERVAL_MS;
   const intervalMs = Math.min(wantedMs, Math.ceil(lagMs / 2));
 
@@ -115,6 +117,12 @@ function rulesFor(
       if (isr?.some((broker) => before?.isr?.includes(broker) === false) === true) return false;
       return before?.leader === leader && before.leaderEpoch === leaderEpoch - 1;
     });
+  // With ZooKeeper, a leader's own shrink keeps the leader epoch.
+  const keepsEpoch = states.some(({ leaderEpoch, isr }, index) => {
+    const before = states[index - 1];
+    if (leaderEpoch === null || before?.leaderEpoch !== leaderEpoch) return false;
+    return before.isr?.some((broker) => isr?.includes(broker) === false) === true;
+  });
   const guessed = bumpsEpoch && !hasElr ? '2.7' : keepsLastMember ? '4.0' : '4.4';
   // A leader from outside the ISR may have been elected through the unclean setting, which not every KRaft version heeds.
   const mode = usesZooKeeper === true ? 'zookeeper' : hasOutsider ? 'unknown' : 'usual';
@@ -122,6 +130,7 @@ function rulesFor(
   const behaviour = {
     ...named.behaviour,
     ...(bumpsEpoch && !hasElr ? { epochBumpOnShrink: true } : {}),
+    ...(keepsEpoch ? { epochBumpOnProposal: false } : {}),
     ...(hasElr ? { eligibleLeaderReplicas: true, lastKnownLeaderAlive: true } : {}),
     ...(keepsLastMember ? { eligibleLeaderReplicas: false } : {}),
   };

@@ -34,6 +34,11 @@ it('in KRaft 3.5, a shrink that begins a leader epoch is a follower that lags', 
   expect(changesOf(run)).toMatchObject([{ cause: 'alterPartition', after: { leaderEpoch: 1 } }]);
 });
 
+it('in Kafka 3.5, a shrink within a leader epoch is run as with ZooKeeper', () => {
+  const run = reproduced(goal('1@0{1,2,3} 1@0{1,2}', { version: '3.5' }));
+  expect(changesOf(run)).toMatchObject([{ cause: 'alterPartition', after: { leaderEpoch: 0 } }]);
+});
+
 function withLast(base: Goal, more: Partial<Target>): Goal {
   return { ...base, states: base.states.with(-1, { ...defined(base.states.at(-1)), ...more }) };
 }
