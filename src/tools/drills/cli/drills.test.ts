@@ -45,9 +45,9 @@ describe('isrscope drill', () => {
 });
 
 describe('isrscope grade', async () => {
-  const HEADER = 'name,task,solved,attempts,hints';
+  const HEADER = 'name,task,solved,attempts,hints,points';
   const zoe = await submissionLink('Zoë', challengeWork(SOLUTION));
-  const zoeRow = `Zoë,${LESSON},yes,1,0`;
+  const zoeRow = `Zoë,${LESSON},yes,1,0,1`;
 
   test('prints a row for each task, and keeps a name as text', async () => {
     const other = await submissionLink('=A1', challengeWork([]), drillWork('Bo'));
@@ -56,11 +56,11 @@ describe('isrscope grade', async () => {
     expect(code).toBe(0);
     expect(lines).toEqual([
       HEADER,
-      ',,damaged,,',
-      `'=A1,${LESSON},no,1,0`,
-      `'=A1,${DRILL.id},wrong-name,2,1`,
+      ',,damaged,,,0',
+      `'=A1,${LESSON},no,1,0,0`,
+      `'=A1,${DRILL.id},wrong-name,2,1,0`,
       zoeRow,
-      `Zoë,${DRILL.id},yes,2,1`,
+      `Zoë,${DRILL.id},yes,2,1,1`,
     ]);
   });
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { csvParse } from 'd3';
+import { csvParse, rollup, sum } from 'd3';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cli } from '#hosts/cli/testing/terminal';
@@ -23,6 +23,14 @@ async function grade(input: string | Buffer, ...files: string[]) {
   const byTask = await cli(['grade', ...files, '-'], input);
   const byStudent = await cli(['grade', '--by-student', ...files, '-'], input);
   expect([byTask.code, byStudent.code]).toEqual([0, 0]);
+  // Whatever the class, both files give each student the same points.
+  const pointsIn = (csv: string, column: string) =>
+    rollup(
+      csvParse(csv).filter((row) => row.name !== ''),
+      (rows) => sum(rows, (row) => Number(row[column])),
+      (row) => row.name ?? [row['list name'], row['link name']?.split(' / ')[0]].find(Boolean),
+    );
+  expect(pointsIn(byTask.stdout, 'points')).toEqual(pointsIn(byStudent.stdout, 'total'));
   return {
     stderr: byTask.stderr,
     verdicts: csvParse(byTask.stdout).map(({ name = '', solved = '' }) => `${name}: ${solved}`),

@@ -30,9 +30,10 @@ const CAUSES: Readonly<Record<string, string>> = {
 export const subcommand: Subcommand = {
   help: () => `Replays the homework links in some files, or with - in standard input, and prints a CSV:
 
-  name,task,solved,attempts,hints
+  name,task,solved,attempts,hints,points
 
-solved is yes, no, damaged, missing for a row without a link, or wrong-name for another person's link.
+solved is yes, no, damaged, missing for a row without a link, or wrong-name for a link with another name.
+points is what the task adds to the student's total: 1 if it is solved, also in a link with another name.
 If a student handed in several links for one homework, each task's best result counts. Links for
 several homeworks are graded separately, and the CSV then ends with a column "homework".
 
@@ -73,13 +74,8 @@ read. The other files are still graded.`,
     try {
       const roster = await readClass(sources);
       for (const line of reportOf(roster)) context.warn(line);
-      // The CSV by task has no use for the results of another person's link.
       const results = await showingProgress(context, () =>
-        gradeClass(
-          new Scenarios(scenarioLoaders),
-          roster,
-          ({ name }) => isByStudent || name !== 'different',
-        ),
+        gradeClass(new Scenarios(scenarioLoaders), roster),
       );
       await context.print((isByStudent ? csvByStudent : csvByTask)(roster, results).trimEnd());
     } catch (error) {

@@ -4,7 +4,7 @@
  * Each homework is graded on its own. Of a student's links for it, each task takes its best result, since the order of
  * mails says nothing about their time. A link with a different name counts only if the student has no other.
  */
-import { csvFormatRows, groups, sort } from 'd3';
+import { csvFormatRows, groups, sort, sum } from 'd3';
 import { withoutDirectionControls } from '#base/i18n/user-text';
 import { paragraph } from '#base/i18n/words';
 import type { Shortfall } from '../report';
@@ -31,6 +31,11 @@ export function partsOf({ work, solved, shortfalls }: Result) {
     diagnosis: !shortfalls.includes('diagnosis'),
     repair: shortfalls.every((one) => one === 'diagnosis'),
   };
+}
+
+/** What a task adds to its student's total, in the table and in both CSV files. */
+function pointsOf({ solved }: Result): number {
+  return solved === 'yes' ? 1 : 0;
 }
 
 function countedResults(links: readonly Link[], results: Results) {
@@ -89,7 +94,7 @@ export function tableOf(roster: Roster, results: Results, homeworks: readonly st
       return {
         ...row,
         cells: tasks.map(({ id }) => counted.find(({ work }) => work.id === id)),
-        total: counted.filter(({ solved }) => solved === 'yes').length,
+        total: sum(counted, pointsOf),
         notes: notesOf(row.student, roster, row.homework),
       };
     });
@@ -132,18 +137,19 @@ export function csvByTask(roster: Roster, results: Results): string {
     const name = asText(nameOf(student));
     if (links.length === 0) {
       const isMissing = student.problems.every((problem) => problem === 'rowWithoutLink');
-      return [[name, '', isMissing ? 'missing' : 'damaged', '', '', asText(homework)]];
+      return [[name, '', isMissing ? 'missing' : 'damaged', '', '', '0', asText(homework)]];
     }
-    return countedResults(links, results).map(({ link, work, solved }) => [
+    return countedResults(links, results).map((result) => [
       name,
-      asText(work.id),
-      link.name === 'different' ? 'wrong-name' : solved,
-      String(work.attempts),
-      String(work.hints),
+      asText(result.work.id),
+      result.link.name === 'different' ? 'wrong-name' : result.solved,
+      String(result.work.attempts),
+      String(result.work.hints),
+      String(pointsOf(result)),
       asText(homework),
     ]);
   });
-  return csv(homeworks, [['name', 'task', 'solved', 'attempts', 'hints', 'homework'], ...rows]);
+  return csv(homeworks, [['name', 'task', 'solved', 'attempts', 'hints', 'points', 'homework'], ...rows]);
 }
 
 /** A class without a usable link still has its table. */

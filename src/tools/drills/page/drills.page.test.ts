@@ -157,11 +157,11 @@ test('homework goes from a teacher to a student and back', async () => {
   await fill(field('Your students’ links'), `${url.slice(0, -20)}\n\n${url}`);
   await click(button('Grade'));
   expect((await savedFile(button('Download the CSV by task'))).trim().split('\n')).toEqual([
-    'name,task,solved,attempts,hints',
-    ',,damaged,,',
-    "'=Ana,paged-again,yes,1,0",
-    "'=Ana,how-a-record-is-committed,yes,1,1",
-    "'=Ana,leader-failover,no,0,0",
+    'name,task,solved,attempts,hints,points',
+    ',,damaged,,,0',
+    "'=Ana,paged-again,yes,1,0,1",
+    "'=Ana,how-a-record-is-committed,yes,1,1,1",
+    "'=Ana,leader-failover,no,0,0,0",
   ]);
 });
 

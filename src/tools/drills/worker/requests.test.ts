@@ -177,10 +177,10 @@ describe('a class', () => {
     const roster = await rosterIn(text);
     const { results } = await tab.ask<'grades'>({ type: 'grades', roster });
     expect(csvByTask(roster, results).trim().split('\n').slice(1)).toEqual([
-      'Cy,,damaged,,',
-      'Di,,damaged,,',
-      `Bo,${LESSON},wrong-name,1,0`,
-      `ada,${LESSON},yes,1,0`,
+      'Cy,,damaged,,,0',
+      'Di,,damaged,,,0',
+      `Bo,${LESSON},wrong-name,1,0,1`,
+      `ada,${LESSON},yes,1,0,1`,
     ]);
   });
 
