@@ -10,8 +10,9 @@ import { kafkaCluster } from '#sim/models/kafka/scenario-config';
 import { Sim } from '#sim/models/kafka/sim';
 import type { KafkaState } from '#sim/models/kafka/state';
 import { defaultsOf, knownVersionFor, versionSettings } from '#sim/models/kafka/versions';
-import { roundRobinPlacement } from '#sim/models/kafka/zones/placement';
-import { hasElr, isIdempotent, type CheckSettings } from './settings';
+import { defaultZoneNames } from '#sim/models/kafka/zones/placement';
+import type { RowId } from './result';
+import { behaviourOf, isIdempotent, modeOf, type CheckSettings } from './settings';
 
 export const PRODUCER = 'producer';
 
@@ -20,13 +21,40 @@ export function brokersOf({ replicas }: CheckSettings): readonly BrokerId[] {
   return Array.from({ length: replicas }, (_, index) => index + 1);
 }
 
-/** The run configuration of the settings. Everything that they leave open has Kafka's default. */
-export function configOf(settings: CheckSettings): KafkaConfig {
+/** The defaults of the settings' Kafka version. */
+export function versionDefaultsOf(settings: CheckSettings) {
+  return defaultsOf(settings.kafka, modeOf(settings) === 'zookeeper' ? 'zookeeper' : 'usual');
+}
+
+/**
+ * The configurations that a row searches. One or two voters lose their majority with one node, so a fault that hits the
+ * leader either stops the quorum too and blocks writes, or leads to a failover that may lose records. Both are tried
+ * wherever the cluster has a place for a leader without a voter.
+ */
+export function configsOf(settings: CheckSettings, id: RowId): readonly KafkaConfig[] {
+  const { controllers, voters, replicas, zones } = settings;
+  const hasOtherPlace = {
+    dedicated: id === 'one-zone' && voters < zones,
+    combined: voters < replicas,
+    mixed: true,
+  }[controllers];
+  return [configOf(settings), ...(voters < 3 && hasOtherPlace ? [configOf(settings, 1)] : [])];
+}
+
+/**
+ * The run configuration of the settings. Everything that they leave open has Kafka's default. The voters take the places
+ * from `firstVoter` on, of which 0 is the leader's. A combined voter without a replica has only its zone.
+ */
+export function configOf(settings: CheckSettings, firstVoter = 0): KafkaConfig {
   const brokers = brokersOf(settings);
-  // The settings do not say whether the cluster has ZooKeeper, which matters only with unclean elections.
-  const mode = settings.unclean ? 'unknown' : 'usual';
-  const { behaviour, ...version } = versionSettings(knownVersionFor(settings.kafka), mode);
-  const defaults = defaultsOf(settings.kafka, mode);
+  const defaults = versionDefaultsOf(settings);
+  const zoneNames = defaultZoneNames(settings.zones);
+  const zoneAt = (place: number) => zoneNames[place % zoneNames.length] ?? '';
+  const voters = Array.from({ length: settings.voters }, (_, index) => {
+    const place = firstVoter + index;
+    const broker = settings.controllers === 'dedicated' ? undefined : brokers[place];
+    return broker === undefined ? { zone: zoneAt(place) } : { broker };
+  });
   const producerConfig = {
     acks: settings.acks,
     'enable.idempotence': isIdempotent(settings),
@@ -38,10 +66,11 @@ export function configOf(settings: CheckSettings): KafkaConfig {
     kafka: {
       ...kafkaDefaults(brokers),
       ...defaults.kafka,
-      ...roundRobinPlacement(brokers, settings.zones, settings.controllers),
+      zones: brokers.map((_, place) => zoneAt(place)),
+      voters,
       uncleanLeaderElection: settings.unclean,
-      ...version,
-      behaviour: { ...behaviour, eligibleLeaderReplicas: hasElr(settings) },
+      ...versionSettings(knownVersionFor(settings.kafka)),
+      behaviour: behaviourOf(settings),
     },
     clients: { producers: [{ client: PRODUCER, config: producerConfig }], consumers: [] },
   };

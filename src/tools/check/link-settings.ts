@@ -2,11 +2,10 @@ import { KAFKA_VERSIONS } from '#sim/models/kafka/versions';
 import {
   ACKS,
   checkedVersionOf,
+  completed,
   CONTROLLER_PLACEMENTS,
-  DEFAULT_SETTINGS,
+  MODES,
   SETTING_MAX,
-  withChange,
-  withVersionDoubt,
   type Alternatives,
   type CheckSettings,
   type SettingName,
@@ -20,7 +19,9 @@ export const CHOICES: { readonly [Name in SettingName]: readonly CheckSettings[N
   kafka: KAFKA_VERSIONS.toReversed(),
   replicas: upTo(SETTING_MAX.replicas),
   zones: upTo(SETTING_MAX.zones),
+  mode: MODES,
   controllers: CONTROLLER_PLACEMENTS,
+  voters: upTo(SETTING_MAX.voters),
   minIsr: upTo(SETTING_MAX.minIsr),
   acks: ACKS.toReversed(),
   idempotence: [true, false],
@@ -108,9 +109,7 @@ export function readQuery(query: string): Doubts & {
       if (others.length > 0) alternatives = { ...alternatives, [name]: others };
     }
   }
-  const settings = withChange(DEFAULT_SETTINGS, given);
-  alternatives = withVersionDoubt(settings, alternatives);
-  return { settings, given, alternatives, warnings, rejected };
+  return { ...completed(given, alternatives), given, warnings, rejected };
 }
 
 /** The different values in a list such as `true,false`. None if any of them is invalid. */

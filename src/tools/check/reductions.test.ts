@@ -9,7 +9,7 @@ import { cannotLose, cannotPause, onlyFinalLeaderAcknowledges } from './outlook'
 import { acknowledgedValues, lostValues, recordsOf, waitingSinceMs } from './records';
 import { CONTINUE_LIMIT_MS, ROW_IDS, type RowId } from './result';
 import { resultOf, searchRow } from './search-row';
-import { CONTROLLER_PLACEMENTS, type CheckSettings } from './settings';
+import { CONTROLLER_PLACEMENTS, MODES, type CheckSettings } from './settings';
 import { runToNextStop } from './timeline';
 import { Visited } from './visited';
 import { stepsToSettle } from './witness';
@@ -23,6 +23,8 @@ function anySettings(replicas: number): fc.Arbitrary<CheckSettings> {
     replicas: fc.constant(replicas),
     zones: fc.integer({ min: 1, max: 3 }),
     controllers: fc.constantFrom(...CONTROLLER_PLACEMENTS),
+    mode: fc.constantFrom(...MODES),
+    voters: fc.constantFrom(1, 2, 3, 3),
     minIsr: fc.constantFrom(1, 2, 2, 3),
     acks: fc.constantFrom('0', '1', '1', 'all', 'all', 'all', 'all'),
     idempotence: fc.boolean(),

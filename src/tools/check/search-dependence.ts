@@ -1,7 +1,13 @@
-import { isKnownVersion, rulesOf } from '#sim/models/kafka/versions';
+import { isKnownVersion } from '#sim/models/kafka/versions';
 import type { Dependence, RowId, RowResult, SearchProgress } from './result';
 import { searchRow } from './search-row';
-import { effective, rejectsEveryWrite, type Alternatives, type CheckSettings } from './settings';
+import {
+  behaviourOf,
+  effective,
+  rejectsEveryWrite,
+  type Alternatives,
+  type CheckSettings,
+} from './settings';
 import { lacksDisks, uncertainNames } from './uncertainty';
 
 type Change = Partial<CheckSettings>;
@@ -73,5 +79,9 @@ export function combinationsOf({
 /** Equal for settings under which a row has the same runs. */
 function clusterKey(settings: CheckSettings, id: RowId): string {
   const zones = id === 'one-zone' ? settings.zones : null;
-  return JSON.stringify({ ...effective(settings), kafka: rulesOf(settings.kafka), zones });
+  // Only the loss of one of several zones treats dedicated voters differently by their number.
+  const voters =
+    settings.controllers === 'dedicated' && (zones ?? 1) === 1 ? null : settings.voters;
+  const kafka = behaviourOf(settings);
+  return JSON.stringify({ ...effective(settings), kafka, mode: null, zones, voters });
 }

@@ -21,7 +21,7 @@ interface Candidate {
 }
 
 const MORE_REPLICAS_MAX = 2;
-/** Three zones are enough for the three voters. */
+/** With three zones, the loss of one leaves a majority of three or more voters. */
 const ZONES_TRIED = 3;
 const NEWEST = DEFAULT_SETTINGS.kafka;
 

@@ -1,24 +1,30 @@
 import * as v from 'valibot';
-import { BROKERS_MAX } from '#base/limits';
+import { BROKERS_MAX, VOTERS_MAX } from '#base/limits';
 import { whole } from '#base/input/schemas';
+import type { KafkaBehaviour } from '#sim/models/kafka/config-schema';
 import {
   defaultsOf,
   isAtLeast,
   isKnownVersion,
+  knownVersionFor,
   minorVersionOf,
   nearestVersion,
   NEWEST_VERSION,
   parseVersion,
+  releaseThatChanged,
   rulesOf,
 } from '#sim/models/kafka/versions';
 
-export const CONTROLLER_PLACEMENTS = ['dedicated', 'combined'] as const;
+/** `mixed` voters share brokers' processes as `combined` ones do, in a cluster that also has other brokers. */
+export const CONTROLLER_PLACEMENTS = ['dedicated', 'combined', 'mixed'] as const;
+export const MODES = ['kraft', 'zookeeper'] as const;
 export const ACKS = ['0', '1', 'all'] as const;
 
 /** The largest value of each numeric setting. The smallest is 1. */
 export const SETTING_MAX = {
   replicas: BROKERS_MAX,
   zones: BROKERS_MAX,
+  voters: VOTERS_MAX,
   minIsr: BROKERS_MAX,
 } as const;
 
@@ -32,7 +38,11 @@ const checkSettingsSchema = v.strictObject({
   replicas: whole(1, SETTING_MAX.replicas),
   /** Brokers and controller voters go round-robin over the zones. */
   zones: whole(1, SETTING_MAX.zones),
+  /** What stores the metadata, where the other settings leave a choice; see {@link modeOf}. */
+  mode: v.picklist(MODES),
   controllers: v.picklist(CONTROLLER_PLACEMENTS),
+  /** The size of the controller quorum, or of the ZooKeeper ensemble. */
+  voters: whole(1, SETTING_MAX.voters),
   /** min.insync.replicas. It may exceed the number of replicas, as it may in Kafka. */
   minIsr: whole(1, SETTING_MAX.minIsr),
   acks: v.picklist(ACKS),
@@ -59,7 +69,9 @@ export const DEFAULT_SETTINGS: CheckSettings = {
   kafka: NEWEST_VERSION,
   replicas: 3,
   zones: 3,
+  mode: 'kraft',
   controllers: 'dedicated',
+  voters: 3,
   minIsr: 2,
   acks: 'all',
   idempotence: true,
@@ -74,6 +86,36 @@ export function isIdempotent({ idempotence, acks, kafka }: CheckSettings): boole
 
 export function hasElr({ elr, kafka }: CheckSettings): boolean {
   return elr && isAtLeast(kafka, '4.0');
+}
+
+/** KRaft came with Kafka 2.8, and ZooKeeper went with 4.0. */
+export function modesOf(kafka: string): readonly CheckSettings['mode'][] {
+  if (isAtLeast(kafka, '4.0')) return ['kraft'];
+  return isAtLeast(kafka, '2.8') ? MODES : ['zookeeper'];
+}
+
+/** KRaft became ready for production with Kafka 3.3. */
+export function usualMode(kafka: string): CheckSettings['mode'] {
+  return isAtLeast(kafka, '3.3') ? 'kraft' : 'zookeeper';
+}
+
+/** The mode in force. Only KRaft has voters that share a broker's process. */
+export function modeOf({ kafka, mode, controllers }: CheckSettings): CheckSettings['mode'] {
+  if (modesOf(kafka).length === 1) return usualMode(kafka);
+  return controllers === 'dedicated' ? mode : 'kraft';
+}
+
+/** The rules of the version in its mode, or of the nearest known version. */
+export function behaviourOf(settings: CheckSettings): KafkaBehaviour {
+  const version = knownVersionFor(settings.kafka);
+  const hasZooKeeper = modeOf(settings) === 'zookeeper';
+  return {
+    ...rulesOf(version, hasZooKeeper ? 'zookeeper' : 'usual'),
+    // The usual rules before 3.3 are ZooKeeper's, but the first KRaft controllers ignore the setting too.
+    uncleanElectionSetting:
+      hasZooKeeper || isAtLeast(version, releaseThatChanged('uncleanElectionSetting')),
+    eligibleLeaderReplicas: hasElr(settings),
+  };
 }
 
 /** Whether making the change on a running cluster clears its ELRs (ELR-6). */
@@ -99,14 +141,14 @@ export function rejectsEveryWrite({ acks, minIsr, replicas, kafka }: CheckSettin
   return acks === 'all' && minIsr > replicas && rulesOf(kafka).uncappedMinIsr;
 }
 
-/** Such a quorum elects no leader while one node is away, unlike that of a larger cluster with the same topic. */
-export function hasTwoVoters({ controllers, replicas }: CheckSettings): boolean {
-  return controllers === 'combined' && replicas === 2;
-}
-
 /** The settings as they take effect. */
 export function effective(settings: CheckSettings): CheckSettings {
-  return { ...settings, idempotence: isIdempotent(settings), elr: hasElr(settings) };
+  return {
+    ...settings,
+    mode: modeOf(settings),
+    idempotence: isIdempotent(settings),
+    elr: hasElr(settings),
+  };
 }
 
 /** Whether a change makes writes need every replica, so that they stop whenever one broker is down. */
@@ -134,12 +176,36 @@ export function checkedVersionOf(release: string): string | null {
 }
 
 /** A version whose rules are not known is uncertain, whoever gave it. Its alternative is the nearest known one. */
-export function withVersionDoubt(
-  { kafka }: CheckSettings,
-  alternatives: Alternatives,
-): Alternatives {
+function withVersionDoubt({ kafka }: CheckSettings, alternatives: Alternatives): Alternatives {
   if (isKnownVersion(kafka) || alternatives.kafka !== undefined) return alternatives;
   return { ...alternatives, kafka: [nearestVersion(kafka)] };
+}
+
+/**
+ * The settings of a link or of options, with defaults for the rest. The mode is uncertain if it is not given and decides
+ * whether unclean elections happen.
+ */
+export function completed(
+  given: Partial<CheckSettings>,
+  doubts: Alternatives,
+): { settings: CheckSettings; alternatives: Alternatives } {
+  const changed = withChange(DEFAULT_SETTINGS, given);
+  const { kafka, controllers, replicas, voters } = changed;
+  const settings: CheckSettings = {
+    ...changed,
+    mode: given.mode ?? usualMode(kafka),
+    voters: given.voters ?? (controllers === 'combined' ? Math.min(voters, replicas) : voters),
+  };
+  const alternatives = withVersionDoubt(settings, doubts);
+  const withZooKeeper = { ...settings, mode: 'zookeeper' } as const;
+  const isModeOpen =
+    given.mode === undefined &&
+    settings.unclean &&
+    behaviourOf(withZooKeeper).uncleanElectionSetting !==
+      behaviourOf(settings).uncleanElectionSetting;
+  return isModeOpen
+    ? { settings: withZooKeeper, alternatives: { ...alternatives, mode: ['kraft'] } }
+    : { settings, alternatives };
 }
 
 /** The doubts that remain after these settings were given. */

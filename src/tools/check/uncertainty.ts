@@ -22,12 +22,14 @@ export const SETTLING_COMMANDS: Readonly<Record<SettingName, (kafka: string) => 
   minIsr: topicConfig('min.insync.replicas'),
   unclean: topicConfig('unclean.leader.election.enable'),
   kafka: () => 'grep "Kafka version" server.log',
+  mode: () => 'grep -E "(process.roles|zookeeper.connect) =" server.log',
   elr: () => `${viaBroker('features', 'describe')} | grep eligible`,
   zones: (kafka) =>
     has(kafka, 'brokerApiVersions')
       ? `${viaBroker('broker-api-versions')} | grep rack`
       : 'grep broker.rack server.log',
   controllers: () => 'grep process.roles server.log',
+  voters: () => 'grep controller.quorum server.log',
   idempotence: () => 'grep -ri "idempoten" APPLICATION_LOG_OR_SOURCE',
 };
 

@@ -1,7 +1,6 @@
 import { parameterOf, SETTING_NAMES } from '../link-settings';
 import {
   effective,
-  hasTwoVoters,
   needsEveryReplica,
   withSpareReplica,
   rejectsEveryWrite,
@@ -19,7 +18,9 @@ const LABELS: Readonly<Record<SettingName, string>> = {
   kafka: 'kafka',
   replicas: 'replicas',
   zones: 'zones',
+  mode: 'mode',
   controllers: 'controllers',
+  voters: 'voters',
   minIsr: 'min.insync.replicas',
   acks: 'acks',
   idempotence: 'enable.idempotence',
@@ -39,8 +40,8 @@ export function settingsJson({ settings, alternatives }: ChosenSettings) {
   const shown = effective(settings);
   return {
     /**
-     * `kafka` (major and minor version), `replicas`, `zones`, `controllers`, `minIsr`, `acks`, `idempotence`,
-     * `unclean` and `elr`.
+     * `kafka` (major and minor version), `replicas`, `zones`, `mode`, `controllers`, `voters`, `minIsr`, `acks`,
+     * `idempotence`, `unclean` and `elr`.
      */
     settings: Object.fromEntries(SETTING_NAMES.map((name) => [name, shown[name]])),
     /** The names of the settings whose value is only assumed. */
@@ -57,7 +58,6 @@ export function caveatsOf(settings: CheckSettings): readonly string[] {
     ...(needsEveryReplica(settings)
       ? [settingsText().needsEveryReplica(...withSpareReplica(settings))]
       : []),
-    ...(hasTwoVoters(settings) ? [settingsText().twoVoters] : []),
   ];
 }
 

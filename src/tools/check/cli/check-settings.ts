@@ -2,9 +2,8 @@ import { createReadStream, existsSync, statSync } from 'node:fs';
 import { CHOICES, parameterOf, parseSetting, readQuery, SETTING_NAMES } from '../link-settings';
 import {
   alternativesAfter,
-  DEFAULT_SETTINGS,
-  withChange,
-  withVersionDoubt,
+  completed,
+  modeOf,
   type Alternatives,
   type CheckSettings,
   type SettingName,
@@ -29,7 +28,9 @@ export const SETTING_OPTIONS = {
   idempotence: { type: 'string' },
   unclean: { type: 'string' },
   elr: { type: 'string' },
+  mode: { type: 'string' },
   controllers: { type: 'string' },
+  voters: { type: 'string' },
   kafka: { type: 'string' },
   topic: { type: 'string' },
   producer: { type: 'string' },
@@ -67,8 +68,10 @@ export async function settingsFrom(
     if ((topic ?? producer) !== undefined)
       throw new UsageError('--topic and --producer choose among those of a file. Name the file.');
     const linked = readLink(link?.id ?? '');
-    const settings = withChange(DEFAULT_SETTINGS, { ...linked.given, ...given });
-    const alternatives = withVersionDoubt(settings, alternativesAfter(linked.alternatives, given));
+    const { settings, alternatives } = completed(
+      { ...linked.given, ...given },
+      alternativesAfter(linked.alternatives, given),
+    );
     for (const warning of warningsAfter(linked.warnings, given))
       context.warn(`isrscope: ${warningText(warning)}`);
     return { settings: checked(settings, given), alternatives, reading: null };
@@ -110,6 +113,11 @@ function checked(settings: CheckSettings, given: Partial<CheckSettings>): CheckS
   if (given.elr === true && !isAtLeast(settings.kafka, '4.0')) {
     throw new CliError(
       `Kafka ${settings.kafka} has no Eligible Leader Replicas. Use --kafka 4.0 or newer, or leave out --elr.`,
+    );
+  }
+  if (given.mode !== undefined && given.mode !== modeOf(settings)) {
+    throw new CliError(
+      `Kafka ${settings.kafka} with ${settings.controllers} controllers cannot have --mode ${given.mode}. KRaft needs Kafka 2.8 or newer. ZooKeeper needs a version before 4.0, and --controllers dedicated.`,
     );
   }
   return settings;

@@ -60,7 +60,7 @@ test('prints the settings alone, with the version that was read', async () => {
     file,
   );
   expect(stdout.trim()).toBe(
-    '{"settings":{"kafka":"3.9","replicas":3,"zones":3,"controllers":"dedicated","minIsr":2,"acks":"1","idempotence":false,"unclean":false,"elr":false},"uncertain":["zones"]}',
+    '{"settings":{"kafka":"3.9","replicas":3,"zones":3,"mode":"kraft","controllers":"dedicated","voters":3,"minIsr":2,"acks":"1","idempotence":false,"unclean":false,"elr":false},"uncertain":["zones","mode","voters"]}',
   );
   expect(statuses).toEqual([]);
 });

@@ -29,15 +29,18 @@ export const subcommand: Subcommand = {
                          standard input. The options override them, and settle what they leave uncertain
   LINK                   A link to Check a configuration, in quotes, in the place of FILE
   --replicas N           The replication factor (3)
-  --zones N              Brokers and the three voters go round-robin over the zones (3)
+  --zones N              Brokers and voters go round-robin over the zones (3)
   --min-isr N            min.insync.replicas (2)
   --acks 0|1|all         The producer's acks (all)
   --idempotence true|false
                          enable.idempotence (true with acks=all)
   --unclean [true|false] unclean.leader.election.enable (false)
   --elr [true|false]     Eligible Leader Replicas (true from Kafka 4.1 on)
-  --controllers dedicated|combined
-                         Whether the voters share the brokers' processes (dedicated)
+  --mode kraft|zookeeper What stores the metadata, in Kafka 2.8 to 3.9 (kraft from 3.3 on)
+  --controllers dedicated|combined|mixed
+                         Whether the voters share the brokers' processes (dedicated). mixed is combined, in a
+                         cluster that also has brokers that are no voters
+  --voters N             The size of the controller quorum (3, or with combined controllers at most --replicas)
   --kafka VERSION        A Kafka version from 0.10 on (4.4)
   --topic NAME, --producer NAME
                          Which of the file's topics or producers to check (the least safe)

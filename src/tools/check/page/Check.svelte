@@ -3,7 +3,6 @@
   import { queryOf, readQuery, type Doubts } from '../link-settings';
   import {
     alternativesAfter,
-    hasTwoVoters,
     needsEveryReplica,
     withSpareReplica,
     rejectsEveryWrite,
@@ -53,9 +52,6 @@
       : []),
     ...(needsEveryReplica(settings)
       ? [settingsText().needsEveryReplica(...withSpareReplica(settings))]
-      : []),
-    ...(hasTwoVoters(settings) && alternatives.controllers === undefined
-      ? [settingsText().twoVoters]
       : []),
   ]);
 

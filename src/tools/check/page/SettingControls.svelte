@@ -1,6 +1,6 @@
 <script lang="ts">
   import { CHOICES, parseSetting, SETTING_NAMES } from '../link-settings';
-  import { effective, type Alternatives, type CheckSettings } from '../settings';
+  import { effective, modeOf, MODES, type Alternatives, type CheckSettings } from '../settings';
   import type { SettingsReading } from '../settings-text/read-settings';
   import t from '#texts/check-settings';
   import { choiceTitle, originText } from './setting-choices';
@@ -16,11 +16,17 @@
   const id = $props.id();
   const shown = $derived(effective(settings));
   const possible = $derived(effective({ ...settings, idempotence: true, elr: true }));
+  const hasChoiceOfMode = $derived(MODES.every((mode) => modeOf({ ...settings, mode }) === mode));
+  const names = $derived(
+    SETTING_NAMES.filter(
+      (name) => (name !== 'elr' || possible.elr) && (name !== 'mode' || hasChoiceOfMode),
+    ),
+  );
   const UNCERTAIN = { kind: 'uncertain', reason: '' } as const;
 </script>
 
 <div class="inline" role="group" aria-label={t().group}>
-  {#each SETTING_NAMES.filter((name) => name !== 'elr' || possible.elr) as name (name)}
+  {#each names as name (name)}
     {const obstacle = $derived(
       name === 'idempotence' && !possible[name] ? t().idempotenceUnavailable : null,
     )}

@@ -22,7 +22,7 @@ export function compareHash(
   settings: CheckSettings,
   change: Partial<CheckSettings>,
 ): string | null {
-  if ('replicas' in change || 'zones' in change || 'controllers' in change) return null;
+  if (['replicas', 'zones', 'controllers', 'voters'].some((name) => name in change)) return null;
   const idempotence = isIdempotent({ ...settings, ...change });
   const changes = Object.entries({
     generation: change.kafka,

@@ -4,7 +4,7 @@ import { releaseOf } from './release';
 import type { Entry } from './syntax/entry';
 
 /** What a text can say, and the type of each value. */
-export interface Facts extends Omit<CheckSettings, 'controllers'> {
+export interface Facts extends Omit<CheckSettings, 'controllers' | 'mode'> {
   /** The version of tools that run beside the brokers. */
   readonly tools: string;
   /** The protocol or metadata version. The brokers are at least as new. */
@@ -22,6 +22,8 @@ export interface Facts extends Omit<CheckSettings, 'controllers'> {
   /** The text has a Kafka chart's values, even if they set nothing that is checked. */
   readonly chart: boolean;
   readonly zookeeper: boolean;
+  /** A switch of a chart, an operator or a service. Roles and voters show KRaft too. */
+  readonly kraft: boolean;
   readonly tiered: boolean;
   /** The brokers' logs go with their pods. */
   readonly ephemeral: boolean;
@@ -40,9 +42,9 @@ export interface Place {
 
 /**
  * Why a value may not be in force. Only a valid value is kept, because a mistyped line may hold anything.
- * `chart` is a similar key among a chart's values for its brokers.
+ * `chart` is a similar key among a chart's values for its brokers. `comment` is a property with more text after its value.
  */
-type Flaw = 'invalid' | 'variable' | 'similar' | 'chart' | 'misspelled' | 'ignored';
+type Flaw = 'invalid' | 'variable' | 'similar' | 'chart' | 'misspelled' | 'ignored' | 'comment';
 
 export interface Statement<Name extends Fact = Fact> {
   readonly fact: Name;
@@ -97,6 +99,9 @@ export interface Finding extends Owner {
 }
 
 export const OFFSETS_KEY = 'offsets.topic.replication.factor';
+export const BOOTSTRAP_KEY = 'controller.quorum.bootstrap.servers';
+/** The size of one of Strimzi's node pools with controllers. The quorum has those of all pools. */
+export const POOL_KEY = 'spec.replicas';
 
 const ACKS_NAMES = new Map(
   PRODUCTS.clients.flatMap(({ constants = {} }) =>
@@ -108,6 +113,16 @@ const count = (max: number) => (text: string) =>
   /^\+?\d+$/.test(text) && Number(text) >= 1 && Number(text) <= max ? Number(text) : undefined;
 const flag = (text: string) => (/^(?:true|false)$/i.test(text) ? /^t/i.test(text) : undefined);
 const version = (text: string) => checkedVersionOf(releaseOf(text) ?? '') ?? undefined;
+
+/** Such as `1@a:9093,2@b:9093`, or the same without ids. Returns the number of different members, and any other text as it is. */
+function membersCounted(text: string): string {
+  const members = text
+    .replace(/^\[|\]$/g, '')
+    .split(/\s*,\s*/)
+    .filter(Boolean);
+  const isList = members.every((member) => /^(?:\d+@\S+|[\w.[\]:-]+):\d+$/.test(member));
+  return isList ? String(new Set(members).size) : text;
+}
 
 /** Each returns undefined for a value that is not valid. */
 const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefined } = {
@@ -121,6 +136,7 @@ const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefi
   offsetsMinIsr: count(Infinity),
   placement: count(SETTING_MAX.replicas),
   zones: count(SETTING_MAX.zones),
+  voters: count(SETTING_MAX.voters),
   rack: (text) => (/^\w[\w./ -]*$|^\/[\w/-]+$/.test(text) ? text : undefined),
   roles(text) {
     const roles = [...new Set(text.toLowerCase().match(/\w+/g))].sort().join();
@@ -139,6 +155,7 @@ const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefi
   spread: flag,
   chart: flag,
   zookeeper: flag,
+  kraft: flag,
   tiered: flag,
   ephemeral: flag,
   unconfigured: flag,
@@ -150,18 +167,24 @@ export function say(fact: Fact, key: string, entry: Entry, text = entry.value): 
   const { line, isCode = false, isFallback = false, isPlaceholder = false } = entry;
   if (text === null) return [{ fact, key, line, flaw: 'variable' }];
   // Logs print a key that is not set as null or as an empty list, and -1 asks for the broker's default.
-  const isOptional = ['rack', 'roles', 'protocol', 'kafka'].includes(fact);
+  const isOptional = ['rack', 'roles', 'voters', 'protocol', 'kafka'].includes(fact);
   if (
     /^(?:null|\[\])$/.test(text) ||
     (text === '' && isOptional) ||
     (text === '-1' && fact === 'replicas')
   )
     return [];
-  const value = PARSERS[fact](text.replace(/^["']|["']?[,;]?$/g, ''));
+  // Any text is a rack, so the comment only becomes a part of its name.
+  if (entry.hasComment === true)
+    return [{ fact, key, line, flaw: fact === 'rack' ? 'variable' : 'comment' }];
+  const bare = text.replace(/^["']|["']?[,;]?$/g, '');
+  const written = fact === 'voters' ? membersCounted(bare) : bare;
+  const value = PARSERS[fact](written);
   if (value !== undefined) return [{ fact, key, line, value, isFallback, isPlaceholder }];
   const isVariable =
     fact === 'rack' ||
-    /[${}<*%@!(_]|^[a-z]\w*[.[]|^latest$/i.test(text) ||
-    (isCode && !/^-?\d/.test(text));
+    (fact === 'voters' && !/^\d+$/.test(written)) ||
+    /[${}<*%@!(_]|^[a-z]\w*[.[]|^latest$/i.test(written) ||
+    (isCode && !/^-?\d/.test(written));
   return [{ fact, key, line, flaw: isVariable ? 'variable' : 'invalid', isPlaceholder }];
 }

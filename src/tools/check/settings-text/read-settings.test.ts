@@ -81,7 +81,7 @@ describe('forms', () => {
     [
       'docker run',
       'docker run -e KAFKA_PROCESS_ROLES=broker,controller -e KAFKA_MIN_INSYNC_REPLICAS=2 apache/kafka:4.1.0',
-      { kafka: '4.1', controllers: 'combined', minIsr: 2 },
+      { kafka: '4.1', mode: 'kraft', controllers: 'combined', minIsr: 2 },
     ],
     [
       'kafka-topics --create',
@@ -91,28 +91,32 @@ describe('forms', () => {
     [
       'Compose',
       COMPOSE,
-      { kafka: '3.6', replicas: 3, zones: 2, controllers: 'combined', minIsr: 2 },
+      { kafka: '3.6', replicas: 3, zones: 2, mode: 'kraft', controllers: 'combined', minIsr: 2 },
     ],
     [
       'Kubernetes',
       `kind: StatefulSet\nspec:\n  replicas: 5\n  env:\n  - name: KAFKA_MIN_INSYNC_REPLICAS\n    value: "2"\n  - value: "true"\n    name: KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE\n  - { name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: '3' }`,
       { replicas: 3, minIsr: 2, unclean: true },
     ],
-    ['Strimzi', STRIMZI, { kafka: '4.0', replicas: 4, controllers: 'combined', minIsr: 3 }],
+    [
+      'Strimzi',
+      STRIMZI,
+      { kafka: '4.0', replicas: 4, mode: 'kraft', controllers: 'combined', voters: 5, minIsr: 3 },
+    ],
     [
       'separate node pools',
       'kind: KafkaNodePool\nspec:\n  roles: [controller]\n---\nkind: KafkaNodePool\nspec:\n  roles:\n    - broker',
-      { controllers: 'dedicated' },
+      { mode: 'kraft', controllers: 'dedicated' },
     ],
     [
       'Helm values',
       'image:\n  repository: bitnami/kafka\n  tag: 3.7.1-debian-12-r4\ndefaultReplicationFactor: 3\ncontroller:\n  replicaCount: 3\n  extraConfig: |\n    min.insync.replicas=2',
-      { kafka: '3.7', replicas: 3, controllers: 'combined', minIsr: 2 },
+      { kafka: '3.7', replicas: 3, voters: 3, mode: 'kraft', controllers: 'combined', minIsr: 2 },
     ],
     [
       'a broker’s log',
       'k-1  | [2026-01-01 10:00:00,000] INFO KafkaConfig values: \nk-1  | \tbroker.rack = null\nk-1  | \tmin.insync.replicas = 2\nk-1  | \tprocess.roles = [broker, controller]\nk-1  | [2026-01-01 10:00:01,000] INFO Kafka version: 7.0.1-ccs (x)',
-      { kafka: '3.0', controllers: 'combined', minIsr: 2 },
+      { kafka: '3.0', mode: 'kraft', controllers: 'combined', minIsr: 2 },
     ],
     [
       'a producer’s log, whose version is not the broker’s',
@@ -247,7 +251,7 @@ describe('what would look safer than it is', () => {
   const CREATE =
     'kafka-topics.sh --create --topic t --replication-factor 3 --config min.insync.replicas=2';
   test.each([
-    ['controllers', 'process.roles=broker,controller\ndefault.replication.factor=2'],
+    ['voters', 'process.roles=broker,controller\ndefault.replication.factor=2'],
     [
       'minIsr',
       `${CREATE}\nkafka-configs.sh --alter --entity-type topics --entity-name t --delete-config min.insync.replicas`,

@@ -10,14 +10,7 @@ import t from '#texts/settings-text';
 import { inheritedValue } from './resolve/brokers';
 import { producersOf, topicsOf, withPlacement } from './resolve/candidates';
 import { withChartValue, withPlaceholdersFilled } from './resolve/charts';
-import {
-  controllersOf,
-  elrOf,
-  managedZonesOf,
-  rackZonesOf,
-  versionOf,
-  withUnknownRules,
-} from './resolve/cluster';
+import { elrOf, managedZonesOf, rackZonesOf, versionOf, withUnknownRules } from './resolve/cluster';
 import {
   offsetsWarning,
   problemsIn,
@@ -25,6 +18,7 @@ import {
   warn,
   type SettingsProblem,
 } from './resolve/problems';
+import { assumedVoters, controllersOf, modeIn, statedVoters } from './resolve/quorum';
 import {
   allRead,
   asGiven,
@@ -112,11 +106,16 @@ export function resolveSettings(
     producer?.idempotence ?? unknown('idempotence', t().noProducer('enable.idempotence')),
   );
   const isRuledOut = acks.value !== 'all' || kafka.value === '0.10';
+  const voters = asGiven(given.voters) ?? statedVoters(findings);
+  const controllers = settle('controllers', controllersOf(findings, kafka.value, voters));
+  const mode = settle('mode', modeIn(findings, { kafka, controllers }));
   const values: Values = {
     kafka,
     replicas,
     zones: zones ?? rackZonesOf(findings, Math.max(...possible(replicas))),
-    controllers: settle('controllers', controllersOf(findings, kafka.value, possible(replicas))),
+    mode,
+    controllers,
+    voters: voters ?? assumedVoters(findings, { mode, controllers }),
     minIsr: settle('minIsr', topic.minIsr),
     acks,
     idempotence:

@@ -1,5 +1,13 @@
 import { SETTING_MAX } from '../../settings';
-import { OFFSETS_KEY, say, type Fact, type Owner, type Statement } from '../facts';
+import {
+  BOOTSTRAP_KEY,
+  OFFSETS_KEY,
+  POOL_KEY,
+  say,
+  type Fact,
+  type Owner,
+  type Statement,
+} from '../facts';
 import { groupBy } from '#sim/core/group-by';
 import { BITNAMI_CHART } from '../products';
 import { releaseOf } from '../release';
@@ -24,6 +32,8 @@ const RULES: readonly (readonly [RegExp, Fact, string, (string | null)?])[] = [
     'zookeeper.connect',
     'true',
   ],
+  [/\bcontroller\.quorum\.voters$/, 'voters', 'controller.quorum.voters'],
+  [/\bcontroller\.quorum\.bootstrap\.servers$/, 'voters', BOOTSTRAP_KEY],
   // Kafka 0.9 removed this key, but it stays in files that were copied.
   [/\breplica\.lag\.max\.messages$/, 'protocol', 'replica.lag.max.messages', '0.10'],
   [/\boffsets\.topic\.replication\.factor$/, 'offsetsReplicas', OFFSETS_KEY],
@@ -39,6 +49,7 @@ const SWITCHES: readonly (readonly [RegExp, Fact, string])[] = [
   ],
   [new RegExp(String.raw`\btmpfs(?:\.#\d+)?=.*${LOG_DIRECTORY.source}`), 'ephemeral', 'tmpfs'],
   [/\bkraft\.enabled=false$/, 'zookeeper', 'kraft.enabled'],
+  [/\bkraft\.enabled=true$|\bstrimzi\.io\/kraft=enabled$/, 'kraft', 'kraft'],
   [BITNAMI_CHART.keys, 'chart', 'values'],
 ];
 const SUBNETS = /^(.*\b(?:client\.subnets|subnet\.ids))(\.#\d+)?/;
@@ -75,6 +86,7 @@ export function generalStatements(
     ...pools.flatMap((pool) =>
       say('roles', 'spec.roles', pool[0], pool.map(({ value }) => value).join()),
     ),
+    ...(isContainer ? [] : controllerCounts(unit, pools)),
     ...(part.isManaged ? managedStatements(fields) : []),
   ];
 }
@@ -94,7 +106,29 @@ function statementOf(field: Field, isClient: boolean): Statement[] {
       word,
     ) || name === 'kafka.version';
   if (!isVersion || release === null || field.isReferenced) return [];
-  return say(word.endsWith('versions') ? 'tools' : 'kafka', 'kafka_version', field, release);
+  return [
+    ...say(word.endsWith('versions') ? 'tools' : 'kafka', 'kafka_version', field, release),
+    // Amazon MSK names its versions so.
+    ...(value.endsWith('.kraft') ? say('kraft', 'kafka_version', field, 'true') : []),
+  ];
+}
+
+/** The number of controllers in Strimzi's node pools, Confluent's resource or Bitnami's chart. */
+function controllerCounts(
+  { fields, kind }: Unit,
+  pools: readonly (readonly Field[])[],
+): Statement[] {
+  const ofPools = pools
+    .filter((pool) => pool.some(({ value }) => value?.includes('controller')))
+    .map(([first]) => first?.name.replace(/roles(?:\.#\d+)?$/, 'replicas'));
+  return fields.flatMap((field) => {
+    const { name, value } = field;
+    if (value === '0') return [];
+    if (ofPools.includes(name)) return say('voters', POOL_KEY, field);
+    if (kind === 'KRaftController' && name === 'spec.replicas') return say('voters', kind, field);
+    const isOfChart = /^(?:kafka\.)?controller\.replica\.count$/.test(name);
+    return isOfChart ? say('voters', 'controller.replicaCount', field) : [];
+  });
 }
 
 /** Compose's long form of `tmpfs`. */

@@ -1,13 +1,12 @@
-// The settings of the cluster as a whole: its version, ELR, controllers and zones.
+// The settings of the cluster as a whole: its version, ELR and zones.
 //
 // What is assumed where the text is silent:
 // - The version is uncertain: 4.4 (3.9 with ZooKeeper) or 3.6. A protocol version is a lower bound.
 // - ELR is off before 4.1, and uncertain from then on, because an upgrade does not enable it.
 // - There is one zone. That is uncertain if racks are on but not listed, pods are spread, or the text shows no broker.
-// - The controllers are uncertain, but dedicated with ZooKeeper and on the platforms that products.ts marks.
 
 import { isAtLeast, isKnownVersion, nearestVersion, rulesOf } from '#sim/models/kafka/versions';
-import { SETTING_MAX, type CheckSettings } from '../../settings';
+import { SETTING_MAX } from '../../settings';
 import type { Finding } from '../facts';
 import checks from '#texts/config-checks';
 import t from '#texts/settings-text';
@@ -63,36 +62,6 @@ export function elrOf(findings: readonly Finding[], kafka: string): Values['elr'
   return older
     ? { value: false, origin: older.origin, alternatives: [] }
     : unknown('elr', t().noElr);
-}
-
-export function controllersOf(
-  findings: readonly Finding[],
-  kafka: string,
-  replicas: readonly number[],
-): Values['controllers'] {
-  // Nodes with different roles are no conflict: one combined node is enough for a crash to take a voter along.
-  const roles = allRead(findings, 'roles');
-  const combined = roles.find(({ value }) => value === 'both');
-  if (combined) {
-    const read = { value: 'combined', origin: combined.origin, alternatives: [] } as const;
-    // The search has one node for each replica. Two voters elect nobody after a fault, which hides the losses of a failover.
-    return doubted<CheckSettings['controllers']>(
-      read,
-      replicas.includes(2) ? ['dedicated'] : [],
-      t().twoVoters,
-    );
-  }
-  // A chart's section for brokers says nothing about its controllers.
-  const shown =
-    roles.find(({ origin }) => origin.kind === 'read' && origin.key !== 'broker.replicaCount') ??
-    allRead(findings, 'zookeeper')[0];
-  const hasVariable = findings.some((finding) =>
-    statementsOn(finding, 'roles').some(({ flaw }) => flaw),
-  );
-  if (shown && !hasVariable) return { value: 'dedicated', origin: shown.origin, alternatives: [] };
-  const platform = platformOf(findings);
-  if (platform?.hasDedicatedControllers) return byDefault('dedicated', platform.name);
-  return isAtLeast(kafka, '2.8') ? unknown('controllers', t().noRoles) : byDefault('dedicated');
 }
 
 /** The zones of a managed service, on which its defaults depend. */

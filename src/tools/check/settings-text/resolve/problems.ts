@@ -32,6 +32,7 @@ const CHECKED: Partial<
   minIsr: ['minIsr', (key, place) => t().invalidCount(key, place, SETTING_MAX.minIsr)],
   rack: ['zones', (key, place) => t().variable(key, place)],
   roles: ['controllers', (key, place) => t().invalidRoles(key, place)],
+  voters: ['voters', (key, place) => t().invalidVoters(key, place, SETTING_MAX.voters)],
   acks: ['acks', (_key, place) => t().invalidAcks(place)],
   idempotence: ['idempotence', (key, place) => t().invalidFlag(key, place)],
   unclean: ['unclean', (key, place) => t().invalidFlag(key, place)],
@@ -103,11 +104,13 @@ export function offsetsWarning(
 
 function flawProblem({ fact, key, line, flaw }: Statement, file: string | null): SettingsProblem[] {
   const checked = CHECKED[fact];
-  const isProblem = flaw === 'invalid' || flaw === 'misspelled' || flaw === 'ignored';
-  if (checked === undefined || !isProblem) return [];
+  if (checked === undefined) return [];
   const [setting, invalid] = checked;
-  if (flaw !== 'invalid') return [warn(flaw, setting, key, { file, line })];
-  return [{ severity: 'error', setting, message: invalid(key, placeText({ file, line })) }];
+  if (flaw === 'misspelled' || flaw === 'ignored')
+    return [warn(flaw, setting, key, { file, line })];
+  if (flaw !== 'invalid' && flaw !== 'comment') return [];
+  const explain = flaw === 'comment' ? t().commentAfterValue : invalid;
+  return [{ severity: 'error', setting, message: explain(key, placeText({ file, line })) }];
 }
 
 function repetitions(finding: Finding): SettingsProblem[] {

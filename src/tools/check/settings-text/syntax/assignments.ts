@@ -17,7 +17,7 @@ const ARGUMENT_SEPARATOR = /^["']?\s*,\s*/;
 const CAST =
   /^(?:\((?:short|int)\)\s*|(?:String\.valueOf|\w+\.toString|int(?:16)?|\w+\.RequiredAcks)\()/;
 const VALUE =
-  /^(?:\\?"([^"\\]*)\\?"|'([^']*)'|(\[(?:[^[\]]|\[\d+\])*\]|\$\{[^}]*\}|\{\{[^}]*\}\}|![A-Z]\w+ \w+|(?:broker|controller)(?: *, *(?:broker|controller))+|\d+,\d+|[^\s,;&"'`\\)\]}]*))/;
+  /^(?:\\?"([^"\\]*)\\?"|'([^']*)'|(\[(?:[^[\]]|\[\d+\])*\]|\$\{[^}]*\}|\{\{[^}]*\}\}|![A-Z]\w+ \w+|(?:broker|controller)(?: *, *(?:broker|controller))+|(?:[\w@.${}-]{1,200}:\d+,\s*)+[\w@.${}-]{1,200}:\d+|\d+,\d+|[^\s,;&"'`\\)\]}]*))/;
 const EXPRESSION = /^ +(?:if .* else |[-+*/] *\d|\? |\|\| )/;
 /** How many characters after a key are looked at. */
 const REACH = 2000;

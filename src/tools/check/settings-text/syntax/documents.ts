@@ -20,7 +20,8 @@ export class Documents {
     const text = lines.map((line) => line.text).join('\n');
     const lineAt = lineFinder(lines);
     const tree = this.parse(text);
-    if (tree === null) return propertyEntries(text, path, lineAt) ?? lineEntries(lines, path);
+    if (tree === null)
+      return withComments(propertyEntries(text, path, lineAt) ?? lineEntries(lines, path), lines);
     return this.flatten(tree, path, lineAt).map((entry) => ({ ...entry, isParsed: true }));
   }
 
@@ -76,6 +77,26 @@ export class Documents {
       ...this.entriesOf(inner, path),
     ];
   }
+}
+
+/**
+ * Only Java's properties spell an assignment like this: a dotted key in lower case, and a bare value. Source code has
+ * spaces or an indent around `acks`, and its names have fewer dots or have capitals.
+ */
+const COMMENTED_PROPERTY =
+  /^(?:\s*(%?[a-z][a-z-]*(?:\.[a-z-]+){2,12})\s*=\s*|\s*([a-z]+\.[a-z]+)=|(acks)=)[\w@.:,+-]+\s*(?:[#!]|\s\/\/|;\s*[^\s#/])/;
+
+/** Marks the properties whose line goes on with a comment. A properties file has comments only on lines of their own. */
+function withComments(entries: Entry[], lines: readonly Line[]): Entry[] {
+  const commented = new Set(
+    lines.flatMap(({ number, text }) => {
+      const key = COMMENTED_PROPERTY.exec(text)?.slice(1).find(Boolean);
+      return key === undefined ? [] : `${number} ${key}`;
+    }),
+  );
+  return entries.map((entry) =>
+    commented.has(`${entry.line} ${entry.key}`) ? { ...entry, hasComment: true } : entry,
+  );
 }
 
 /** Null unless every line is one `key=value`. */

@@ -21,6 +21,8 @@ export interface Entry {
   readonly isPlaceholder?: boolean;
   /** In source code, a bare word is a variable. */
   readonly isCode?: boolean;
+  /** A Java property with a comment after its value, which Java takes as a part of the value. */
+  readonly hasComment?: boolean | undefined;
   /** It is from a complete YAML or JSON document, so its path is exact. */
   readonly isParsed?: boolean | undefined;
 }
@@ -34,4 +36,4 @@ export const SECRET_KEY =
   /password|passphrase|secret|jaas|token|credential|(?:store|private).?key/i;
 /** A quick test for text that may name a setting, or what it belongs to. */
 export const RELEVANT =
-  /acks|idempot|replica|isr|unclean|roles|rack|(?:node|broker).id|version|zookeeper|topic|partitions|subnets|^name$|^value/i;
+  /acks|idempot|replica|isr|unclean|roles|quorum|rack|(?:node|broker).id|version|zookeeper|topic|partitions|subnets|^name$|^value/i;

@@ -65,6 +65,7 @@ export function fieldsOf(parts: readonly (readonly Entry[])[]): Field[][] {
       line: entry.line,
       target: entry.target,
       isParsed: entry.isParsed,
+      hasComment: entry.hasComment,
       isCode: entry.isCode ?? false,
       ...valueOrFallback(values[part]?.[index] ?? null),
       word: wordOf(entry.key),
