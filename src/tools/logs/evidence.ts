@@ -85,6 +85,8 @@ export const FAMILY_OF_FORM = {
    * `no clean shutdown file was found` are reported as they are.
    */
   brokerSymptom: 'serverLog',
+  /** A fetcher's line about a partition proves which broker the follower took for its leader, but no state. */
+  fetcherLine: 'serverLog',
   /** `Kafka version` proves the version. */
   kafkaVersion: 'serverLog',
   /** `Leader … starts at leader epoch` proves a committed state and offsets, but not when it was committed. */
@@ -213,6 +215,8 @@ export interface PartitionState extends Sourced {
   readonly believed: boolean;
   /** No line has a time of its own, so `time` is that of a line further up. */
   readonly timeInherited: boolean;
+  /** An output without a time of its own is the first to show it, so `time` is only the earliest at which it was seen. */
+  readonly isSeenLater?: true | undefined;
   /** Neither a time nor an epoch orders this state and the one before it, which may just as well have come later. */
   readonly orderUnknown: boolean;
   /** The topic's minimum ISR was changed, and this state began before the latest value is first seen. */
@@ -346,7 +350,9 @@ export type PartitionFactDetails =
         | 'twoLeadersInEpoch'
         | 'twoIsrsInPartitionEpoch'
         | 'leaderOutsideIsr'
-        | 'isrOutsideReplicas';
+        | 'isrOutsideReplicas'
+        /** After the last state, a follower fetches from `observed.leader`, which that state does not have as its leader. */
+        | 'fetchFromOtherLeader';
       readonly observed: Observed;
     }
   | { readonly kind: 'topicDeleted' };
@@ -473,9 +479,10 @@ export interface BrokerZone {
   readonly zone: string;
 }
 
-/** The brokers that kcat listed. */
-export interface LiveBrokers extends Sourced {
+/** The running brokers, as kcat, `kafka-broker-api-versions` or `kafka-cluster list-endpoints` listed them. */
+export interface LiveBrokers {
   readonly brokers: Brokers;
+  readonly time: number | null;
 }
 
 export type SkipReason =

@@ -111,7 +111,7 @@ export class Reading {
     const topicIds = new Map(Array.from(findings.topicNames, ([id, name]) => [name, id]));
     const news = {
       events: groupBy(findings.brokers.events(), ({ broker }) => broker),
-      live: findings.brokers.liveBrokers().at(-1),
+      live: findings.brokers.liveBrokers(),
     };
     const { rows } = findings;
     const elrClearings = findings.elrClearings.toSorted(

@@ -149,7 +149,10 @@ export function csvByTask(roster: Roster, results: Results): string {
       asText(homework),
     ]);
   });
-  return csv(homeworks, [['name', 'task', 'solved', 'attempts', 'hints', 'points', 'homework'], ...rows]);
+  return csv(homeworks, [
+    ['name', 'task', 'solved', 'attempts', 'hints', 'points', 'homework'],
+    ...rows,
+  ]);
 }
 
 /** A class without a usable link still has its table. */

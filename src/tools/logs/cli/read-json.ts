@@ -56,17 +56,21 @@ function storyFields({ cluster, history, zones }: ClusterInput) {
       series: story.series,
       /**
        * Each has a `kind`, `title`, `details`, an `example` partition, `steps`, a `lesson`, and its `time`, `brokers`,
-       * `counts`, `lines` and `isLatest`, which says that it may have happened earlier. `counts.mayBeOffline` is always 0.
+       * `counts`, `lines`, `isLatest`, which says that it may have happened earlier, and `isSeenLater`, which says that
+       * an output showed it at an unknown time after `time`. `counts.mayBeOffline` is always 0.
        */
-      episodes: history.episodes.map(({ brokers, time, counts, isLatest, lines }, index) => ({
-        ...itemFields(story.episodes[index]),
-        time,
-        brokers,
-        counts: { ...counts, mayBeOffline: 0 },
-        isLatest,
-        lines: lines.flatMap(({ file, line }) => (file === '' ? [] : { file, line })),
-      })),
-      /** Each has the same fields, except the last five. */
+      episodes: history.episodes.map(
+        ({ brokers, time, counts, isLatest, isSeenLater, lines }, index) => ({
+          ...itemFields(story.episodes[index]),
+          time,
+          brokers,
+          counts: { ...counts, mayBeOffline: 0 },
+          isLatest,
+          isSeenLater,
+          lines: lines.flatMap(({ file, line }) => (file === '' ? [] : { file, line })),
+        }),
+      ),
+      /** Each has the same fields, except the last six. */
       findings: story.findings.map(itemFields),
       caveats: [...story.historyCaveats, ...story.caveats],
     },

@@ -60,7 +60,7 @@ export function* storyLines(story: Story, zones: Zones, isShort: boolean): Gener
     const when =
       item.time === null
         ? ''
-        : `${item.isLatest === true ? '' : '   '}${whenOf(item, withDates)}  `;
+        : `${item.isLatest === true || item.isSeenLater === true ? '' : '   '}${whenOf(item, withDates)}  `;
     const line = item.lines.find(({ file }) => file !== '');
     const sentences = isShort && item.tone !== 'bad' ? item.details : sentencesWithExample(item);
     yield `  ${when}${paragraph([`${item.title}.`, ...sentences])}${line ? ` (${oneLine(line.file)}:${line.line})` : ''}`;

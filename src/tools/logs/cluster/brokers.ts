@@ -15,7 +15,7 @@ export type BrokerStatus =
   | 'sessionLost'
   | 'shutDown'
   | 'logDirFailed'
-  /** Its replicas are listed as offline, or kcat does not list it. */
+  /** Its replicas are listed as offline, or a tool's list of brokers lacks it. */
   | 'offline'
   /** Started or unfenced, and in no ISR yet. */
   | 'started'
@@ -63,11 +63,17 @@ export function isEveryPartitionListed({ layout, evidence }: Cluster): boolean {
   );
 }
 
+/** Whether the last list of running brokers lacks it, and no output that is proven newer has it in an ISR. */
+function isUnlisted({ evidence, layout, serving }: Cluster, broker: number): boolean {
+  const isBack =
+    serving.has(broker) && layout.oldestOutput !== null && !layout.lateOutages.includes(broker);
+  return !isBack && evidence.liveBrokers.at(-1)?.brokers.includes(broker) === false;
+}
+
 /** `lastEvents` are those of `ClusterHistory`. */
 export function brokerRows(cluster: Cluster, lastEvents: readonly BrokerEvent[]): BrokerRow[] {
   const events = new Map(lastEvents.map((event) => [event.broker, event]));
   const { oldestOutput, lateOutages } = cluster.layout;
-  const live = cluster.evidence.liveBrokers.at(-1)?.brokers;
   return cluster.brokers.map((broker) => {
     const held = cluster.partitionsOn(broker).filter((each) => holdersOf(each).includes(broker));
     const missingFrom = held.filter(
@@ -83,7 +89,7 @@ export function brokerRows(cluster: Cluster, lastEvents: readonly BrokerEvent[])
       (last?.kind !== 'logDirFailed' || missingFrom.length === 0);
     const event = isOutdated ? undefined : last;
     const isOffline =
-      live?.includes(broker) === false ||
+      isUnlisted(cluster, broker) ||
       (!isServing && held.some(({ offlineReplicas }) => offlineReplicas?.includes(broker)));
     const ofIsrs = isServing
       ? missingFrom.length > 0
@@ -120,11 +126,10 @@ export function brokersDown(
     ...lastEvents.map(({ broker, kind }) => [broker, STATUSES[kind]] as const),
     ...rows.map(({ broker, status }) => [broker, status] as const),
   ]);
-  const live = cluster.evidence.liveBrokers.at(-1)?.brokers;
   return [...statuses].flatMap(([broker, status]) => {
     // A broker halts when its last log directory fails.
     const mayHaveHalted = status === 'logDirFailed' && !cluster.serving.has(broker);
-    return DOWN.includes(status) || mayHaveHalted || live?.includes(broker) === false ? broker : [];
+    return DOWN.includes(status) || mayHaveHalted || isUnlisted(cluster, broker) ? broker : [];
   });
 }
 

@@ -62,6 +62,8 @@ export interface Layout {
   readonly rivalRows: readonly RivalRow[];
   /** A line that may be newer than the output reports trouble. */
   readonly troubled: readonly PartitionId[];
+  /** After their last state, a follower fetches from a broker that this state does not have as the leader. */
+  readonly fetchedElsewhere: readonly PartitionId[];
   /** Kafka cannot have committed the state that an output shows. */
   readonly impossible: readonly PartitionId[];
   readonly notDescribed: readonly PartitionId[];
@@ -91,6 +93,7 @@ export function byIdList<Value>(valueOf: (name: IdList) => Value): Record<IdList
     contested: valueOf('contested'),
     troubled: valueOf('troubled'),
     impossible: valueOf('impossible'),
+    fetchedElsewhere: valueOf('fetchedElsewhere'),
     notDescribed: valueOf('notDescribed'),
     deleted: valueOf('deleted'),
     presumedOffline: valueOf('presumedOffline'),
@@ -143,7 +146,10 @@ export class LayoutBuilder {
     if (isPresumed) this.lists.presumedOffline.push(id);
     if (main !== null && mayRejectEveryWrite(main, evidence)) this.lists.mayRejectWrites.push(id);
     if (isDisputed || (isPresumed && output !== null)) this.lists.disputed.push(id);
-    const isDeleted = evidence.facts.at(-1)?.kind === 'topicDeleted';
+    const lastFact = evidence.facts.at(-1);
+    if (lastFact?.kind === 'contradiction' && lastFact.reason === 'fetchFromOtherLeader')
+      this.lists.fetchedElsewhere.push(id);
+    const isDeleted = lastFact?.kind === 'topicDeleted';
     if (isDeleted && last === null) this.lists.deleted.push(id);
     if (output === null) {
       if (!isDeleted) this.lists.notDescribed.push(id);

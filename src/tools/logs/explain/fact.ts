@@ -80,6 +80,15 @@ export function explainFact(fact: PartitionFact): Explanation {
       };
     }
     case 'contradiction':
+      if (fact.reason === 'fetchFromOtherLeader') {
+        return {
+          kind: 'contradiction',
+          tone: 'warning',
+          headline: t().fetchFromOtherLeader(fact.observed.leader ?? NO_LEADER),
+          details: [t().leaderMayHaveMoved],
+          lesson: null,
+        };
+      }
       return {
         kind: 'contradiction',
         tone: 'warning',

@@ -1,5 +1,5 @@
 // An output is in doubt if a leader is outside its ISR, or if an ISR member is no replica, is offline or is missing
-// from kcat's brokers. So is one whose logs end with a deletion or with another leader or ISR, and a topic with two
+// from a list of brokers. So is one whose logs end with a deletion or with another leader or ISR, and a topic with two
 // ids.
 
 import { brokersNamed } from '#base/i18n/words';
@@ -16,6 +16,7 @@ export function restartDoubts({ layout, evidence }: Cluster): string[] {
     ...(disputed.length > 0 ? [logOverview().restartDisputed] : []),
     ...(lateOutages.length > 0 ? [t().lateOutage(brokersNamed(lateOutages))] : []),
     ...new Set(evidence.doubts.map(doubtText)),
+    ...sayOf(layout.fetchedElsewhere, t().fetchedElsewhere),
     ...sayOf(troubled, t().lateTrouble),
     ...sayOf(impossible, t().impossible),
     ...sayOf(notDescribed, t().notDescribed),

@@ -4,6 +4,7 @@ import { brokerLines } from './brokers';
 import { describeOutput } from './describe';
 import { dynamicSettings } from './dynamic-settings';
 import { electionLines } from './elections';
+import { fetcherLines } from './fetchers';
 import { isrLines } from './isr';
 import { kcatList } from './kcat-list';
 import { leadershipLines } from './leadership';
@@ -38,6 +39,7 @@ const FAMILIES: readonly Family[] = [
   topicDeletions,
   brokerLines,
   symptomLines,
+  fetcherLines,
   nodeLines,
   logDirectories,
   replicaPaths,

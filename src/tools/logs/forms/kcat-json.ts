@@ -50,8 +50,8 @@ export const kcatJson: Family = (findings, line) => {
   function endList(name: string, ids: readonly string[]): boolean {
     if (name === 'replicas' || name === 'isrs') row[name] = ids.join();
     if (name !== 'brokers' || ids.length === 0) return false;
-    const source = findings.sourceLine('kcatBrokers', line, `"brokers":${printed(ids.join())}`);
-    findings.brokers.addLive(ids.map(Number), source);
+    findings.saw('kcatBrokers');
+    findings.brokers.addLive(ids.map(Number), line.time);
     return true;
   }
 

@@ -15,13 +15,14 @@ export const kcatList: Family = (findings, line) => {
 
   /** A list with a line missing would make a live broker look dead, so only a complete one counts. */
   function expectBrokers(count: number): void {
-    const source = findings.sourceLine('kcatBrokers', line);
+    findings.saw('kcatBrokers');
+    const { time } = line;
     const brokers: number[] = [];
     const readBroker = (): boolean => {
       const [, id] = BROKER.exec(line.text) ?? [];
       if (id === undefined) return false;
       if (brokers.push(Number(id)) < count) line.readNextLine = readBroker;
-      else findings.brokers.addLive(brokers, source);
+      else findings.brokers.addLive(brokers, time);
       return true;
     };
     line.readNextLine = readBroker;

@@ -66,6 +66,8 @@ const state = v.object({
   /** A broker held this state, but may no longer have been the leader. */
   believed: flag,
   timeInherited: flag,
+  /** `time` is only the earliest at which an output showed the state. */
+  isSeenLater: v.optional(v.literal(true)),
   orderUnknown: flag,
   /** The state began before the known min.insync.replicas held. */
   predatesMinIsr: v.optional(v.literal(true)),
@@ -139,6 +141,7 @@ const anyFact = v.variant('kind', [
       'twoIsrsInPartitionEpoch',
       'leaderOutsideIsr',
       'isrOutsideReplicas',
+      'fetchFromOtherLeader',
     ]),
     observed: v.object(observed),
   }),

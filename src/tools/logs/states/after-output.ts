@@ -23,7 +23,7 @@ const OUTAGE_SPREADS_MS = 60_000;
 
 export interface BrokerNews {
   readonly events: ReadonlyMap<number, readonly BrokerEvent[]>;
-  readonly live: LiveBrokers | undefined;
+  readonly live: readonly LiveBrokers[];
 }
 
 type History = Pick<PartitionEvidence, 'states' | 'facts'>;
@@ -36,12 +36,12 @@ export function lateOutages(
   if (lastOutput === null || lastOutput.leader === NO_LEADER) return NO_BROKERS;
   const last = states.at(-1);
   const isLogged = last?.believed === false && last.lines.some(({ form }) => !isToolRow(form));
-  const alive = isBefore(live?.time ?? null, (time ?? -Infinity) - FENCING_SPREADS_MS)
-    ? undefined
-    : live?.brokers;
+  const lists = live.filter(
+    (list) => !isBefore(list.time, (time ?? -Infinity) - FENCING_SPREADS_MS),
+  );
   return (lastOutput.isr ?? []).filter((broker) => {
-    if (lastOutput.offlineReplicas?.includes(broker) === true || alive?.includes(broker) === false)
-      return true;
+    if (lastOutput.offlineReplicas?.includes(broker) === true) return true;
+    if (lists.some(({ brokers }) => !brokers.includes(broker))) return true;
     const own = events.get(broker) ?? [];
     const event = own.at(-1);
     if (event === undefined) return false;

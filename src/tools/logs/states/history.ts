@@ -37,6 +37,7 @@ export class History {
   constructor(
     private readonly isDump: boolean,
     private readonly areUnordered: (earlierRow: number, laterRow: number) => boolean = () => false,
+    private readonly isUndated: (row: number) => boolean = () => false,
   ) {}
 
   add(step: Step): void {
@@ -107,6 +108,7 @@ export class History {
     if (isNew) {
       state.orderUnknown = !this.isDump && seen.time !== null && hasNoPlace(previous);
       state.orderUnknown ||= previous !== undefined && this.areUnordered(this.lastRow, seen.row);
+      if (seen.time !== null && this.isUndated(seen.row)) state.isSeenLater = true;
       states.push(state);
     }
     if (isAppended) this.newStates++;

@@ -84,6 +84,11 @@ export function areUnordered({ rows, outputs }: Findings, earlier: number, later
   return one.file !== other.file || one.form !== other.form;
 }
 
+/** Whether a row is from an output that has only the time of a line above it. */
+export function isUndated({ rows, outputs }: Findings, row: number): boolean {
+  return isToolRow(rows.form(row)) && outputs.of(row)?.isDated === false;
+}
+
 /** A row's time, plus less than a millisecond for an output that the user has named as the newest. */
 export function placeOf({ rows, outputs }: Findings, row: number): number {
   const output = outputs.isReordered && isToolRow(rows.form(row)) ? outputs.of(row) : undefined;

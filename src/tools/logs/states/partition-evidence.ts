@@ -16,8 +16,9 @@ import { annotateDump } from './annotate-dump';
 import { splitAtDeletions, withDeletionsOfReplicas } from './deletions';
 import type { Draft, LineRef } from './draft';
 import { dumpSteps } from './dump-steps';
+import { withFetcher } from './fetcher';
 import { History } from './history';
-import { areUnordered, latestOutputs, placeOf } from './latest-outputs';
+import { areUnordered, isUndated, latestOutputs, placeOf } from './latest-outputs';
 import { logSteps } from './log-steps';
 import { rowsOf, type PartitionRows } from './partitions';
 import { replicasAtEnd, withLastReplicas } from './undated-output';
@@ -56,7 +57,7 @@ export function partitionEvidence(
     findings.limitsReached.add('dumpPeriod');
   }
   if (draft.omittedStates + draft.omittedFacts > 0) findings.limitsReached.add('history');
-  const history = withLines(draft, findings);
+  const history = withFetcher(withLines(draft, findings), findings.fetchers.of(entry));
   const deletedAt = deletionTime(history);
   const latest = latestOutputs(findings, entry.topic, chain, deletedAt);
   const atEnd = dump === null ? replicasAtEnd(history.states, latest.lastOutput) : null;
@@ -107,7 +108,11 @@ function logHistory(
 ): History {
   const parts = splitAtDeletions(findings.rows, withoutRepeatedChanges(findings, chain), deletions);
   function historyFrom(first: number): History {
-    const history = new History(false, (one, other) => areUnordered(findings, one, other));
+    const history = new History(
+      false,
+      (one, other) => areUnordered(findings, one, other),
+      (row) => isUndated(findings, row),
+    );
     let index = 0;
     for (const { rows, deletion } of parts) {
       for (const step of logSteps(findings.rows, rows, (row) => placeOf(findings, row), true)) {

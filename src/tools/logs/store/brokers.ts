@@ -63,14 +63,14 @@ export class BrokerLog {
     this.noteKnown([broker], line.time);
   }
 
-  addLive(brokers: number[], line: SourceLine): void {
+  /** The list may still grow. */
+  addLive(brokers: readonly number[], time: number | null): void {
     if (brokers.length > LIMITS.brokers) {
       this.hasLongList = true;
       return;
     }
     if (this.live.length >= LIVE_LISTS) this.live.shift();
-    brokers.sort((a, b) => a - b);
-    this.live.push({ brokers, time: line.time, lines: [line], lineCount: 1 });
+    this.live.push({ brokers, time });
   }
 
   /** What a registration means: nothing if the same process has registered before. */
@@ -81,8 +81,11 @@ export class BrokerLog {
     return known.size > 1 ? 'restarted' : 'registered';
   }
 
+  /** In time order, those without a time first. Of the lists that have one time, the last counts. */
   liveBrokers(): LiveBrokers[] {
-    return this.live.toSorted((a, b) => (a.time ?? 0) - (b.time ?? 0));
+    return [...new Map(this.live.map(({ brokers, time }) => [time, brokers]))]
+      .map(([time, brokers]) => ({ time, brokers: brokers.toSorted((a, b) => a - b) }))
+      .sort((a, b) => (a.time ?? 0) - (b.time ?? 0));
   }
 
   events(): BrokerEvent[] {

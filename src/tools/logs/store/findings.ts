@@ -13,6 +13,7 @@ import { detach } from '../text/detach';
 import { BrokerLog } from './brokers';
 import { DeletedReplicas } from './deleted-replicas';
 import { Directories } from './directories';
+import { Fetchers } from './fetchers';
 import { KnownLineLog } from './known-lines';
 import type { Details, Report } from './observation';
 import { Outputs } from './outputs';
@@ -53,6 +54,7 @@ export class Findings {
   readonly settings: Settings;
   readonly brokers = new BrokerLog(this.rows);
   readonly symptoms = new Symptoms();
+  readonly fetchers = new Fetchers();
   readonly knownLines = new KnownLineLog();
   readonly zones = new Zones();
   readonly directories = new Directories();

@@ -2,7 +2,7 @@
  * Tells a damaged line about replication from a line about something else.
  *
  * Colours, e-mail quoting, HTML entities and backslash escapes are repaired elsewhere, and wrapped rows of describe or
- * kcat output are joined, as are indented parts of a log line. Any other wrapped log line, or one that is cut off or has
+ * kcat output are joined, as are a warning and the indented parts of any log line. Any other wrapped log line, or one that is cut off or has
  * no partition number, is reported and rules out every yes.
  * A line that only may be cut off is read as it is, with a notice.
  */
@@ -19,6 +19,7 @@ const MESSAGE = new RegExp(
     /Starting controlled shutdown|Shutting down broker|KafkaServer id=\d+\] (?:started|shut down completed)|New broker startup callback/,
     /(?<!ControllerServer id=\d+\] )Transition from STARTED to SHUTTING_DOWN|has requested and been granted|to shut down has been granted/,
     /Stopping serving (?:replicas|logs) in dir|Shutdown broker because all log dirs|Registering a new incarnation/,
+    /Truncating \S{1,249}-\d+ to offset \d+ below high watermark \d/,
     /Changed partition(?!.{0,400}(?:assigned replicas|to (?:Offline|NonExistent)))|Replayed PartitionRecord/,
     /Skipped the become-(?!\w+ state change (?:after|with|since))|_RECORD"|PartitionCount:|^[\s>]*Topic:.{1,300}TopicId:/,
   ]

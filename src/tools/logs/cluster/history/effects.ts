@@ -57,6 +57,8 @@ export interface Impact extends Pick<Sourced, 'time' | 'lines'> {
   readonly observer?: number | undefined;
   /** The line is from the moment of the change, and no other change came since the line before. */
   readonly isExact: boolean;
+  /** Its line is from an output that is only known to be no older than `time`. */
+  readonly isSeenLater: boolean;
   readonly stateIndex: number;
 }
 
@@ -97,7 +99,8 @@ export function impactsOfStates({ changes, assignments, partition }: PartitionHi
     const isStep = (isDirect || proposal !== null) && before.isFresh;
     const isExact = isStep && !change.mayBeLate;
     const add = (kind: ChangeKind, effects: Effect[], broker = NO_LEADER): void => {
-      const { time, lines } = kind === 'lag' && proposal !== null ? proposal : state;
+      const shownIn = kind === 'lag' && proposal !== null ? proposal : state;
+      const { time, lines } = shownIn;
       impacts.push({
         kind,
         effects,
@@ -105,6 +108,7 @@ export function impactsOfStates({ changes, assignments, partition }: PartitionHi
         time,
         lines,
         isExact,
+        isSeenLater: shownIn === state && state.isSeenLater === true,
         stateIndex,
         observer: kind === 'lag' ? proposal?.broker : undefined,
       });
@@ -230,6 +234,7 @@ function ofFact(
     time,
     lines,
     isExact: true,
+    isSeenLater: false,
     stateIndex: afterState,
   };
 }

@@ -35,6 +35,7 @@ class Part {
   from: number;
   to: number;
   isLatest: boolean;
+  isSeenLater = false;
 
   constructor(
     readonly kind: Episode['kind'],
@@ -54,7 +55,8 @@ class Part {
     const time = impact.time ?? UNDATED;
     if (!this.logged && time < this.from) [this.from, this.lines] = [time, lines.slice(0, 1)];
     this.to = Math.max(this.to, time);
-    this.isLatest ||= !isExact && !this.logged;
+    this.isSeenLater = impact.isSeenLater;
+    this.isLatest ||= !isExact && !this.logged && !impact.isSeenLater;
     for (const effect of effects) (this.affected[effect] ??= []).push(position);
     const rank = 2 * EFFECTS.indexOf(effects.at(-1) ?? 'rejoined') + (lines[0]?.text ? 1 : 0);
     if (rank <= (this.example?.rank ?? -1)) return;
@@ -93,7 +95,8 @@ export class EpisodeBuilder {
   add(id: PartitionId, position: number, impact: Impact): void {
     const { kind, broker, time } = impact;
     const { events, periods } = this.subjectOf(kind, broker);
-    const period = Math.floor((time ?? UNDATED) / quietMs(kind));
+    // What an undated output shows never joins what the lines above it show.
+    const period = Math.floor((time ?? UNDATED) / quietMs(kind)) + (impact.isSeenLater ? 0.5 : 0);
     let part = eventOf(impact, events) ?? periods.get(period);
     if (part === undefined) {
       periods.set(period, (part = new Part(kind, broker)));
@@ -121,14 +124,15 @@ export class EpisodeBuilder {
     const runs: Run[] = [];
     const open = new Map<string, { run: Run; to: number }>();
     for (const part of [...this.events, ...kept].sort(inOrder)) {
-      const { kind, broker, from, to } = part;
-      const key = `${kind} ${broker}`;
+      const { kind, broker, from, to, isSeenLater } = part;
+      const key = `${kind} ${broker} ${isSeenLater}`;
       const own = open.get(key);
       const goesOn = own && !(kind in CHANGE_IN) && from - own.to <= quietMs(kind);
       const last = runs.at(-1);
       // Joining failed fetches from two leaders would not tell who failed to fetch from whom.
       const isTogether =
         last?.[0].kind === kind &&
+        last[0].isSeenLater === isSeenLater &&
         kind !== 'outage' &&
         from !== UNDATED &&
         from - last[0].from <= CLOCK_SKEW_MS;
@@ -141,7 +145,11 @@ export class EpisodeBuilder {
   }
 }
 
-function eventOf({ kind, time, isExact }: Impact, events: readonly Part[]): Part | undefined {
+function eventOf(
+  { kind, time, isExact, isSeenLater }: Impact,
+  events: readonly Part[],
+): Part | undefined {
+  if (isSeenLater) return undefined;
   // A broker may have left during a gap in the lines, but cannot have rejoined before its return.
   if (time === null || events.length === 0 || !(isExact || kind === 'rejoin')) return undefined;
   const nearest = events[byTime.center(events, time)];
@@ -152,11 +160,16 @@ function inOrder(one: Part, other: Part): number {
   const lineOf = ({ from, lines }: Part): number => (from === UNDATED ? (lines[0]?.line ?? 0) : 0);
   const stateOf = ({ logged, example }: Part): number =>
     logged ? 0 : (example?.typical.stateIndex ?? 0);
-  return one.from - other.from || stateOf(one) - stateOf(other) || lineOf(one) - lineOf(other);
+  return (
+    one.from - other.from ||
+    Number(one.isSeenLater) - Number(other.isSeenLater) ||
+    stateOf(one) - stateOf(other) ||
+    lineOf(one) - lineOf(other)
+  );
 }
 
 function episodeOf(run: Run, index: number): Episode {
-  const [{ kind, from }] = run;
+  const [{ kind, from, isSeenLater }] = run;
   const { example } = run.reduce((best, part) =>
     (part.example?.rank ?? -1) > (best.example?.rank ?? -1) ? part : best,
   );
@@ -173,6 +186,7 @@ function episodeOf(run: Run, index: number): Episode {
     time: from === UNDATED ? null : from,
     until: from === UNDATED ? null : run.reduce((last, { to }) => Math.max(last, to), from),
     isLatest: run.some(({ isLatest }) => isLatest),
+    isSeenLater,
     isFromOutputs: lines.length > 0 && lines.every(isSnapshotLine),
     counts: byEffect((effect) => partitionsWith(effect, run)),
     repeats: byBroker.some(

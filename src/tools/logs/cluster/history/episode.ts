@@ -19,6 +19,8 @@ export interface Episode {
   readonly until: number | null;
   /** Its lines can be later than what they show. */
   readonly isLatest: boolean;
+  /** An output without a time shows it, and `time` is that of the line before that output. It is then never `isLatest`. */
+  readonly isSeenLater: boolean;
   readonly isFromOutputs: boolean;
   /** How many partitions have each effect in one of its lines. */
   readonly counts: Readonly<Record<Effect, number>>;

@@ -65,9 +65,10 @@ export function isFault({ kind }: Episode): boolean {
 }
 
 export function describeEpisode(episode: Episode, previous: Episode | undefined): Draft {
-  const { kind, time, until, isLatest, typical, lines, counts, repeats } = episode;
+  const { kind, time, until, isLatest, isSeenLater, typical, lines, counts, repeats } = episode;
   const isRest =
     kind === 'departure' &&
+    !isSeenLater &&
     previous !== undefined &&
     previous.counts.lostReplica > 0 &&
     sameBrokers(previous.brokers, episode.brokers) &&
@@ -84,6 +85,7 @@ export function describeEpisode(episode: Episode, previous: Episode | undefined)
     time,
     until,
     isLatest,
+    isSeenLater,
     title: titleOf(episode),
     details: [
       effectsOf(episode),

@@ -129,11 +129,14 @@ function presentClause(
 
 /** For an input that shows no problem, but does not prove the present state. */
 function unprovenClause(
-  { evidence, layout: { partitions, oldestOutput, lateOutages, troubled } }: Cluster,
+  {
+    evidence,
+    layout: { partitions, oldestOutput, lateOutages, troubled, fetchedElsewhere },
+  }: Cluster,
   { totals, lastEvents }: ClusterHistory,
   rows: readonly BrokerRow[],
 ): string {
-  const mayBeOutdated = lateOutages.length + troubled.length > 0;
+  const mayBeOutdated = lateOutages.length + troubled.length + fetchedElsewhere.length > 0;
   if (mayBeOutdated || partitions.length === 0 || partitions.some(({ isr }) => isr === null))
     return t().unknown;
   if (oldestOutput !== null) return t().outputInDoubt;

@@ -18,6 +18,8 @@ export interface Item {
   readonly until?: number | null;
   /** It may have happened before `time`. */
   readonly isLatest?: boolean;
+  /** It was seen at some time after `time`. */
+  readonly isSeenLater?: boolean;
   readonly title: string;
   /** Whole sentences. */
   readonly details: readonly string[];
@@ -51,13 +53,18 @@ export function spansDays(items: readonly Item[]): boolean {
   return new Set(times.map((time) => timeParts(time).date)).size > 1;
 }
 
-/** As in `10:15:02`, `By 10:15:02` or `10:15:02–10:16:40`. Empty without a time. */
-export function whenOf({ time, until = null, isLatest }: Item, withDate: boolean): string {
+/** As in `10:15:02`, `By 10:15:02`, `Seen after 10:15:02` or `10:15:02–10:16:40`. Empty without a time. */
+export function whenOf(
+  { time, until = null, isLatest, isSeenLater }: Item,
+  withDate: boolean,
+): string {
   if (time === null) return '';
-  const times = until !== null && until - time > CLOCK_SKEW_MS ? [time, until] : [time];
+  const times =
+    isSeenLater !== true && until !== null && until - time > CLOCK_SKEW_MS ? [time, until] : [time];
   const text = times
     .map((each) => timeParts(each))
     .map(({ date, clock }) => `${withDate ? `${date} ` : ''}${clock.slice(0, 8)}`)
     .join('–');
+  if (isSeenLater === true) return t().seenAfter(text);
   return isLatest === true ? (times.length > 1 ? t().seenDuring : t().byTime)(text) : text;
 }

@@ -161,6 +161,7 @@ export function caveatsOf({ layout, isPartlyOutdated }: Cluster): string[] {
     ...(isPartlyOutdated ? [logDoubts().partlyOutdated] : []),
     ...(lateOutages.length > 0 ? [logDoubts().lateOutage(brokersNamed(lateOutages))] : []),
     ...sayOf(troubledOnlyInLogs(layout), t().onlyInLogs),
+    ...sayOf(layout.fetchedElsewhere, logDoubts().fetchedElsewhere),
     ...sayOf(troubled, logDoubts().lateTrouble),
     ...sayOf(contested, logDoubts().rivals),
   ];
