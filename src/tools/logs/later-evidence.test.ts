@@ -139,3 +139,14 @@ test.each(['wrap', 'wrapWords', 'wrapAndIndent'])(
     }
   },
 );
+
+test('such a warning needs no logger, and leaves the line below it alone', () => {
+  const { headline, cluster } = storyOf(
+    described(),
+    `${date('15:10:00')},000 WARN Truncating orders-0 to offset 5`,
+    'below high watermark 9',
+    'What does this mean?',
+  );
+  expect(headline).toMatch(/^At least 4 offsets in 1 partition were truncated/);
+  expect(cluster.evidence.unrecognisedSample.map(({ line }) => line)).toEqual([6]);
+});

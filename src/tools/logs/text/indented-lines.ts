@@ -3,9 +3,9 @@
 //   [2025-03-04 10:15:02,123] INFO [Partition t-0 broker=1] Shrinking ISR
 //       from 1,2,3 to 1,2. (kafka.cluster.Partition)
 //
-// A warning or an error with a known message is joined without an indent too, if it ends with its logger.
+// A warning or an error with a known message is joined without an indent too, up to its logger or its last number.
 import { messageIn } from '../known-messages/match';
-import { hasMessage } from './damage';
+import { endsInNumber, hasMessage } from './damage';
 import { LINES_EXAMINED } from './line-ends';
 import { isToolLine, LONGEST, unquoted } from './wrapped-rows';
 
@@ -85,6 +85,8 @@ function continuesWarning(parts: readonly string[], next: string): boolean {
   const soFar = parts.map(unquoted).join('').trimEnd();
   const rest = unquoted(next).trim();
   if (soFar.length + rest.length > LONGEST || endsWithLogger(soFar) || rest === '') return false;
+  if (endsMessage(parts.map((part) => unquoted(part).trim()).join(' ')) && !/^[\d(]/.test(rest))
+    return false;
   return !PRINTED.test(rest) && !isToolLine(rest) && !hasPrefix(rest);
 }
 
@@ -101,7 +103,7 @@ function warningOf(parts: readonly string[]): string {
   const splitsNumber = /\d\n\d/.test(texts.join('\n'));
   const [one, other] = [hasOneWidth ? atWidth : '', splitsNumber ? '' : atSpaces].flatMap(
     (text) => {
-      const match = endsWithLogger(text.trimEnd()) ? messageIn(text) : null;
+      const match = endsWithLogger(text.trimEnd()) || endsMessage(text) ? messageIn(text) : null;
       return match === null ? [] : { text, partition: match.partition };
     },
   );
@@ -111,6 +113,11 @@ function warningOf(parts: readonly string[]): string {
     Number(partition !== null) + Number(hasMessage(text));
   const endsClause = /[,:\]]$/.test(texts[0] ?? '');
   return (rank(other) - rank(one) || Number(endsClause)) > 0 ? other.text : one.text;
+}
+
+/** Not every layout has a logger. */
+function endsMessage(text: string): boolean {
+  return endsInNumber(text.trimEnd());
 }
 
 function hasPrefix(line: string): boolean {
