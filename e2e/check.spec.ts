@@ -20,7 +20,7 @@ test('settings are checked, compared with their fix, and explained in either lan
     await page
       .getByRole('textbox')
       .fill(
-        'Kafka version: 3.9.0\ndefault.replication.factor=2\nmin.insync.replicas=2\nssl.key.password=hunter2\nacks=1',
+        'Kafka version: 3.9.0\ndefault.replication.factor=2\nmin.insync.replicas=2\nssl.key.password=hunter2\nacks=1\ncontroller.quorum.voters=1@a:9093,2@b:9093',
       );
     await page.getByRole('button', { name: 'Check these settings' }).click();
     await expect(page).toHaveURL(/replicas=2&.*min-isr=2&acks=1/);

@@ -110,6 +110,14 @@ test.each([
 });
 
 test.each([
+  ['3.6.2', 'read'],
+  ['3.9.1', 'uncertain'],
+])('in Kafka %s, a broker’s unclean setting without the controllers’ is %s', (version, kind) => {
+  const text = `Kafka version: ${version}\nprocess.roles=broker\nunclean.leader.election.enable=true`;
+  expect(read(text).origins.unclean.kind).toBe(kind);
+});
+
+test.each([
   ['kafka=3.6&unclean=true', { mode: 'zookeeper' }, { mode: ['kraft'] }],
   ['kafka=3.6&unclean=true&mode=kraft', { mode: 'kraft' }, {}],
   ['kafka=3.6&unclean=true&controllers=combined', { mode: 'kraft', voters: 3 }, {}],

@@ -1,7 +1,7 @@
 // What a topic gets for a setting that it does not set. In KRaft, part of that comes from the active controller:
 //
 // - min.insync.replicas, if ELR is on (ConfigurationControlManager.maybeGenerateElrSafetyRecords);
-// - unclean election (ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic);
+// - unclean election, from Kafka 3.9 on (ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic);
 // - the replication factor (ControllerServer), except for auto-created topics (AutoTopicCreationManager).
 //
 // A topic's value overrides a broker's dynamic value, then comes the cluster's, and last the file's. Where nodes or
@@ -9,7 +9,7 @@
 // is 1 or the platform's default, and uncertain if the text shows no broker. Absent unclean election is off, except
 // before Kafka 0.11 and on Amazon MSK.
 
-import { isAtLeast } from '#sim/models/kafka/versions';
+import { isAtLeast, releaseThatChanged } from '#sim/models/kafka/versions';
 import type { CheckSettings } from '../../settings';
 import type { Finding } from '../facts';
 import t from '#texts/settings-text';
@@ -73,6 +73,9 @@ export function inheritedValue<Name extends TopicSetting>(
   if (ofCluster) return ofCluster;
   const mayHaveElr = possible(cluster.elr).includes(true) && isAtLeast(cluster.kafka.value, '4.0');
   if (name === 'minIsr' && !mayHaveElr) return ofBrokers;
+  const heedsUnclean = (kafka: string) =>
+    isAtLeast(kafka, releaseThatChanged('uncleanElectionSetting'));
+  if (name === 'unclean' && !possible(cluster.kafka).some(heedsUnclean)) return ofBrokers;
   if (ofControllers === undefined) {
     const isHidden = brokers.some((node) => roleOf(node) === 'broker');
     // For the other two settings, the default is the least safe value.
