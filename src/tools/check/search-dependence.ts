@@ -1,4 +1,5 @@
 import { isKnownVersion } from '#sim/models/kafka/versions';
+import { versionDefaultsOf } from './cluster';
 import type { Dependence, RowId, RowResult, SearchProgress } from './result';
 import { searchRow } from './search-row';
 import {
@@ -82,6 +83,6 @@ function clusterKey(settings: CheckSettings, id: RowId): string {
   // Only the loss of one of several zones treats dedicated voters differently by their number.
   const voters =
     settings.controllers === 'dedicated' && (zones ?? 1) === 1 ? null : settings.voters;
-  const kafka = behaviourOf(settings);
+  const kafka = [behaviourOf(settings), versionDefaultsOf(settings)];
   return JSON.stringify({ ...effective(settings), kafka, mode: null, zones, voters });
 }
