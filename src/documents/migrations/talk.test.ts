@@ -40,7 +40,9 @@ async function expectKept(text: string, talk: Playlist & { lessons?: readonly Sc
   expect(steps.map(({ note }) => note)).toEqual(written.map(({ note }) => note || ''));
   for (const [at, { scenarioId, beat }] of steps.entries()) {
     const was = defined(written[at]);
-    const question = QUESTIONS[`${was.scenarioId}/${was.beat}`];
+    // From version 8 on, `try` is the Try it that was at `try2`.
+    const named = was.beat === 'try' && text.includes('isrscope-playlist/8') ? 'try2' : was.beat;
+    const question = QUESTIONS[`${was.scenarioId}/${named}`];
     expect(beat).toBe(question === undefined ? was.beat : 'try');
     const carried = talk.lessons?.find(({ id }) => id === scenarioId);
     // The browser stores a user's lessons apart from the talks.
@@ -53,7 +55,10 @@ async function expectKept(text: string, talk: Playlist & { lessons?: readonly Sc
 }
 
 test.each(
-  FILES.filter((file) => /(\.playlist\.json|(playlist|talk|slides)\.link\.txt)$/.test(file)),
+  // A talk that 0.7.0 wrote is a document.
+  FILES.filter((file) =>
+    /(\.playlist\.json|(playlist|(?<!e2dd904c.)talk|slides)\.link\.txt)$/.test(file),
+  ),
 )('the talk %s keeps its steps and Try its', async (file) => {
   const content = readFileSync(join(DATA, file), 'utf8');
   const text = file.endsWith('.json')
@@ -62,7 +67,7 @@ test.each(
   await expectKept(text, readAs('playlist', { text, name: null }));
 });
 
-test.each(FILES.filter((file) => /(storage|\.work)\.json$/.test(file)))(
+test.each(FILES.filter((file) => /^(?!e2dd904c).*(storage|\.work)\.json$/.test(file)))(
   'the talks in %s keep their steps and Try its',
   async (file) => {
     const talks: string[] = [];
