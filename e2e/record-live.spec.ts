@@ -148,6 +148,7 @@ test('two recordings of a script are identical, byte for byte', async () => {
     'webm',
   ];
   expect(readdirSync(folder).sort()).toEqual([
+    '.isrscope-files',
     'films.json',
     'index.html',
     ...kinds.map((kind) => `short.${kind}`),

@@ -84,6 +84,7 @@ test('a recorded video plays in the gallery, with captions and chapters @quick',
   expectSuccess(await record(OPENING));
   expect(readFileSync(join(folder, 'shrink-recover-fence.webm')).length).toBeGreaterThan(10_000);
   expect(readdirSync(folder).sort()).toEqual([
+    '.isrscope-files',
     'films.json',
     'index.html',
     'shrink-recover-fence.chapters.txt',

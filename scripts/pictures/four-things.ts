@@ -1,3 +1,6 @@
+import { copyFileSync, mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { PNG } from 'pngjs';
 import type { Site } from '#hosts/recorder/stage';
 import { writeVideoFile } from '#hosts/recorder/video-file';
@@ -39,8 +42,12 @@ export async function recordFourThings(site: Site, file: string): Promise<string
   const { width, height } = PNG.sync.read(pictures[0]?.png ?? Buffer.of());
   const options = { format: 'gif', width, height, fps: 1_000 / FRAME_MS } as const;
   const { signal } = new AbortController();
-  const { summary } = await writeVideoFile({ site, options, signal, file }, async (add) => {
+  // The recorder replaces only its own files, and keeps a ledger beside them.
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'isrscope-pictures-'));
+  const task = { site, options, signal, file: join(folder.path, 'video.gif') };
+  const { summary } = await writeVideoFile(task, async (add) => {
     for (const { png, frames } of pictures) await add(png, frames);
   });
+  copyFileSync(task.file, file);
   return summary;
 }

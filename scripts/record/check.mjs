@@ -1,8 +1,9 @@
 // Compares the stage with the reference screenshots that e2e/pictures/references.json lists.
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { PNG } from 'pngjs';
 import { compareImages } from './compare-images.ts';
+import { checkReplaceable } from '../../src/hosts/cli/own-files.ts';
 import { openStage } from '../../src/hosts/recorder/stage.ts';
 import { scenariosOf } from '../../src/hosts/recorder/record.ts';
 
@@ -29,6 +30,12 @@ export async function checkScreenshots(site, options, signal) {
       (id) => options.scenarios.includes(id) && !listed.some(({ scenario }) => scenario === id),
     );
     if (options.update) {
+      // Only the folder's own list says that a picture there is a reference.
+      const foreign = listFile === resolve(folder, LIST) ? [] : listed.map(({ name }) => name);
+      checkReplaceable(
+        folder,
+        [...foreign, ...unlisted].map((name) => `${name}.png`),
+      );
       for (const id of unlisted) listed.push(await newReference(stage, id));
     }
     // Without a filter, a reference whose scenario no longer exists must fail instead of being skipped.
@@ -80,8 +87,7 @@ async function screenshotOf(stage, { name, scenario, position, theme = 'light' }
 }
 
 function compareAll(screenshots, folder, reports) {
-  rmSync(reports, { recursive: true, force: true });
-  mkdirSync(reports, { recursive: true });
+  let own;
   return screenshots.flatMap(({ name, png }) => {
     const file = `${folder}/${name}.png`;
     if (!existsSync(file)) return [`${name}: ${file} is missing`];
@@ -90,11 +96,13 @@ function compareAll(screenshots, folder, reports) {
     const { matches, count, image } = compareImages(reference, actual);
     if (matches) return [];
     const data = Buffer.concat([reference.data, actual.data, image.data]);
+    mkdirSync(reports, { recursive: true });
+    own ??= mkdtempSync(`${reports}/check-`);
     writeFileSync(
-      `${reports}/${name}.png`,
+      `${own}/${name}.png`,
       encode({ width: image.width, height: image.height * 3, data }),
     );
-    return [`${name}: ${count} pixels differ, see ${REPORTS}/${name}.png`];
+    return [`${name}: ${count} pixels differ, see ${REPORTS}/${basename(own)}/${name}.png`];
   });
 }
 

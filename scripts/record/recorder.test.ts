@@ -1,6 +1,6 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SCRIPT } from '#app/show/video/layout/testing/script';
 import { optionsOf } from '#hosts/recorder/options';
@@ -77,6 +77,25 @@ test.each([
   expect(readdirSync(root)).toEqual([]);
 });
 
+test.each([
+  'index.html',
+  'films.json',
+  'talk.lesson.md',
+  'talk.lesson.webm',
+  'talk.lesson.thumbnail.png',
+  'talk-5.vtt',
+])('the user’s own %s ends a recording before its first frame', async (name) => {
+  writeFileSync(join(root, name), 'mine');
+  const file = { id: 'talk.lesson', name: 'talk.md', text: '' };
+  const names = { subjects: ['session-timeout-versus-lag-time', 'talk-5', file] };
+  const { signal } = new AbortController();
+  const recorded = recordScenarios(site, optionsOf(['--out', root]), names, signal);
+  await expect(recorded).rejects.toThrow(join(root, name));
+  expect(writer.start).not.toHaveBeenCalled();
+  expect(readdirSync(root)).toEqual([name]);
+  expect(readFileSync(join(root, name), 'utf8')).toBe('mine');
+});
+
 test('--update adds a reference for a scenario that has none, and a difference is reported', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const check = (...more: string[]) =>
@@ -91,14 +110,23 @@ test('--update adds a reference for a scenario that has none, and a difference i
     expect.stringContaining('session-timeout-versus-lag-time has no reference screenshot'),
   ]);
 
+  const picture = join(root, 'session-timeout-versus-lag-time.png');
+  writeFileSync(picture, 'mine');
+  await expect(check('--update')).rejects.toThrow(picture);
+  rmSync(picture);
+
   expect(await check('--update')).toEqual([]);
   expect(readdirSync(root)).toContain('session-timeout-versus-lag-time.png');
   expect(await check()).toEqual([]);
 
   writeFileSync(list, readFileSync(list, 'utf8').replace(/"position": \d+/, '"position": 0'));
+  const notes = join(root, 'reports/pictures/notes.txt');
+  mkdirSync(dirname(notes), { recursive: true });
+  writeFileSync(notes, 'mine');
   const [, image = ''] =
     /session-timeout-versus-lag-time: \d+ pixels differ, see (\S+)/.exec((await check()).join()) ??
     [];
   expect(log).toHaveBeenLastCalledWith('Screenshots compared: 1, different: 1');
   expect(readFileSync(join(root, image)).subarray(1, 4).toString()).toBe('PNG');
+  expect(readFileSync(notes, 'utf8')).toBe('mine');
 });

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { asMarkdown } from '../../../src/app/show/video/layout/file-text.ts';
 import { readingMs } from '../../../src/app/show/video/layout/reading.ts';
 import { clock } from '../../../src/app/show/video/layout/transcript.ts';
+import { checkFolder } from '../../../src/hosts/recorder/folder.ts';
 import { publish } from '../../../src/hosts/recorder/gallery.ts';
 import { reporterOf } from '../../../src/hosts/recorder/progress.ts';
 import { writeVideoFile } from '../../../src/hosts/recorder/video-file.ts';
@@ -22,10 +23,11 @@ const LAST_MS = 1_500;
  * fails; nothing of its film is left then.
  */
 export async function recordLive(job, importTypeScript) {
+  const idOf = (file) => basename(file).replace(/\.\w+$/, '');
+  checkFolder(job.options, job.options.live.map(idOf));
   mkdirSync(job.options.out, { recursive: true });
   for (const file of job.options.live) {
-    const id = basename(file).replace(/\.\w+$/, '');
-    await recordTour(job, id, await scriptOf(file, importTypeScript));
+    await recordTour(job, idOf(file), await scriptOf(file, importTypeScript));
   }
 }
 

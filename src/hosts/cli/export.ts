@@ -8,6 +8,7 @@ import { fitsSingleFile, withSubject } from '#documents/files/single-file';
 import { LANGUAGE_CODES, languageOfTag, type Language } from '#base/i18n/languages';
 import { singleFilePath } from '#base/input/single-file-path';
 import { exportSubjectOf, talkIds } from './export-subject';
+import { partialBeside } from './own-files';
 import { resolveNames } from './record';
 import {
   CliError,
@@ -169,23 +170,21 @@ function isSameFile(one: string, other: string): boolean {
   }
 }
 
-/** The file appears complete or not at all. Its folder is checked first, because `make` can take long. */
+/** The file appears complete or not at all. Its path is checked first, because `make` can take long. */
 async function write(path: string, make: () => Promise<string | Uint8Array>): Promise<void> {
   const failure = (error: unknown): CliError => {
-    const reasons: Record<string, string> = {
-      ENOENT: 'its folder does not exist',
-      EISDIR: 'it is a folder',
-    };
-    const reason = reasons[String(codeOf(error))] ?? (error as Error).message;
+    const reason =
+      codeOf(error) === 'ENOENT' ? 'its folder does not exist' : (error as Error).message;
     return new CliError(`Cannot write ${path}: ${reason}.`, EXIT.failed);
   };
   try {
     accessSync(`${dirname(path)}/`, constants.W_OK);
+    if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) throw new Error('it is a folder');
   } catch (error) {
     throw failure(error);
   }
   const content = await make();
-  const partial = join(dirname(path), `.isrscope-${process.pid}.partial`);
+  const partial = partialBeside(path);
   try {
     await writeFile(partial, content);
     await rename(partial, path);

@@ -1,11 +1,16 @@
 // The gallery: one page that plays every video of a folder, with captions and chapters. Needs nothing but the folder.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { escapeUTF8 } from 'entities/escape';
 import { LANGUAGES } from '#base/i18n/languages';
 import { printable } from '#app/show/video/layout/file-text';
 import { companionFiles, type Companions } from '#app/show/video/layout/plan';
 import { clock } from '#app/show/video/layout/transcript';
+import { writeOwnFile } from '#hosts/cli/own-files';
 import type { RecordOptions } from './options';
+
+export const GALLERY = 'index.html';
+/** The gallery's videos, as JSON. */
+export const LIST = 'films.json';
 
 type About = Record<'id' | 'title' | 'summary', string> & { number?: string; modelTitle?: string };
 type Entry = ReturnType<typeof entryOf>;
@@ -22,9 +27,9 @@ export function publish(
 ): void {
   const folder = options.out;
   for (const [, ending, , content] of companionFiles(companions))
-    writeFileSync(`${folder}/${about.id}.${ending}`, content);
+    writeOwnFile(folder, `${about.id}.${ending}`, content);
   const video = entryOf(options, about, companions);
-  const list = `${folder}/films.json`;
+  const list = `${folder}/${LIST}`;
   const known = existsSync(list) ? (JSON.parse(readFileSync(list, 'utf8')) as Entry[]) : [];
   // What somebody has taken away in part cannot be played; both tracks are read below.
   const others = known.filter(
@@ -35,8 +40,8 @@ export function publish(
   const videos = order
     ? [...others, video].sort((one, other) => order.indexOf(one.id) - order.indexOf(other.id))
     : [video, ...others];
-  writeFileSync(list, `${JSON.stringify(videos, null, 2)}\n`);
-  writeFileSync(`${folder}/index.html`, galleryOf(folder, videos));
+  writeOwnFile(folder, LIST, `${JSON.stringify(videos, null, 2)}\n`);
+  writeOwnFile(folder, GALLERY, galleryOf(folder, videos));
 }
 
 function entryOf(options: RecordOptions, about: About, { chapters }: Companions<Buffer>) {

@@ -18,7 +18,7 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
                     Check a voice's licence before you publish: those of macOS and Lessac may restrict it.
                     The program runs without a shell and with PYTHONUTF8=1, has 2 minutes for each caption, and
                     gets spoken forms such as "I S R" and "acks equals all". A step's movement is fitted to its
-                    speech. An MP4 has AAC if the browser can encode it, or Opus
+                    speech
   --audio DIR       takes your own recordings, under the names that --script prints:
                     WAV, FLAC, MP3, AAC, M4A (not lossless) or Ogg, each up to 50 MB and 5 minutes.
                     Silence at both ends is trimmed
@@ -39,7 +39,7 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
   --length SECONDS  a target length, instead of --pace. Motion and pauses give way, but no caption gets less time
                     than it takes to read or say. If that is too long, the video is as short as it can be
   --format NAME     ${FORMATS.join(', ')} (webm); an MP4 has H.264 if the browser can encode it, or VP9
-  --out DIR         where to (films)
+  --out DIR         where to (films). It replaces only files that isrscope wrote and nobody has changed
   --live FILE       records what a script does on the page, such as e2e/videos/first-look.mjs; can be given again
   --check           records nothing: compares the stage with the screenshots in e2e/pictures
   --update          with --check: retakes the screenshots, and adds one for a named scenario that has none

@@ -20,6 +20,7 @@ import type { VideoScript } from '#app/show/video/layout/script';
 import video from '#texts/video';
 import videoCaptions from '#texts/video-captions';
 import { opensElsewhere, publicUrlOf } from '#base/input/link-reach';
+import { checkFolder } from './folder';
 import { publish } from './gallery';
 import { joinVideos } from './join';
 import type { RecordOptions } from './options';
@@ -31,6 +32,7 @@ import { writeVideoFile, writeWhole } from './video-file';
 
 /** A call to the page costs as much as painting a frame. */
 const STILLS_PER_CALL = 16;
+const JOINED_ID = 'course';
 
 type Subject = ResolvedNames['subjects'][number];
 type Listed = Pick<ScenarioSummary, 'id' | 'number' | 'modelId'>;
@@ -61,6 +63,7 @@ export async function recordScenarios(
   const workDir = mkdtempSync(join(tmpdir(), 'isrscope-record-'));
   const job: Job = { site, options, signal, workDir, stage, order };
   try {
+    if (!options.script) checkFolder(options, await idsOf(job, subjects));
     const videos = [];
     for (const subject of options.script || options.hasSound ? subjects : []) {
       const { id, shots } = await openSubject(job, subject);
@@ -78,7 +81,7 @@ export async function recordScenarios(
     const hints = new Set<string>();
     for (const [at, subject] of subjects.entries()) {
       // A page keeps what it has shown, so a new one for each video keeps the memory level.
-      if (at > 0 || videos.length > 1) {
+      if (subjects.length > 1) {
         await job.stage.close();
         job.stage = await openStage(site, options);
       }
@@ -95,6 +98,18 @@ export async function recordScenarios(
   } finally {
     rmSync(workDir, { recursive: true, force: true });
   }
+}
+
+/** The ids of the videos that will be written. A talk or a comparison tells its id only once it is open. */
+async function idsOf(job: Job, subjects: readonly Subject[]): Promise<readonly string[]> {
+  const { suffix, join: isJoined } = job.options;
+  const ids = isJoined ? [JOINED_ID] : [];
+  for (const subject of subjects) {
+    if (typeof subject !== 'string') ids.push(subject.id);
+    else if (job.order.includes(subject + suffix)) ids.push(subject);
+    else ids.push((await openSubject(job, subject)).id);
+  }
+  return ids.map((id) => id + suffix);
 }
 
 const NO_LINK = 'For a link with a QR code on the closing card, add --link URL or set SITE_URL.';
@@ -185,7 +200,7 @@ async function recordOne(job: Job, subject: Subject, speech: Speech | undefined,
 
 async function joinParts(job: Job, parts: readonly Part[]) {
   const { stage, options } = job;
-  const id = `course${options.suffix}`;
+  const id = JOINED_ID + options.suffix;
   const title = videoCaptions().courseTitle;
   const words = cardOf(textSlide('title', title, []));
   const thumbnail = await stage.picture({ cue: -1, position: 0, words });

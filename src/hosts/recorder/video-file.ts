@@ -1,5 +1,6 @@
 /** Has a page encode a video's images, and writes the video to disk while it grows. */
-import { open, rename, rm, stat } from 'node:fs/promises';
+import { open, rm, stat } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
 import type { JSHandle, Page } from 'playwright';
 import { writeVideo } from '#app/show/video/encoder/frame-loop';
 import type {
@@ -10,6 +11,7 @@ import type {
   Writer,
 } from '#app/show/video/encoder/protocol';
 import type { VideoStill } from '#app/show/video/layout/frames';
+import { moveOwnFile, partialBeside } from '#hosts/cli/own-files';
 import type * as InBrowser from './in-browser';
 import { rethrow, type Site, type Stage } from './stage';
 
@@ -36,12 +38,12 @@ export async function withCodecs(site: Site, use: (codecs: Codecs, page: Page) =
 
 /** Returns the file's size in bytes. It gets its name only once `fill` has succeeded, and is removed otherwise. */
 export async function writeWhole(file: string, fill: (sink: Sink) => Promise<void>) {
-  const partial = `${file}.part`;
+  const partial = partialBeside(file);
   const handle = await open(partial, 'w');
   const write: Sink['write'] = (data, position) => handle.write(data, 0, data.length, position);
   try {
     await fill({ write }).finally(() => handle.close());
-    await rename(partial, file);
+    moveOwnFile(dirname(file), basename(file), partial);
     return (await stat(file)).size;
   } finally {
     await rm(partial, { force: true });

@@ -43,16 +43,29 @@ export async function companionsOf<Png>(
   };
 }
 
+/** What follows a video's id in the name of each file that goes with it. */
+export const COMPANION_ENDINGS = {
+  captions: 'vtt',
+  chapters: 'chapters.vtt',
+  chapterList: 'chapters.txt',
+  thumbnail: 'thumbnail.png',
+  poster: 'png',
+  transcript: 'md',
+} as const;
+
 /** Each file's kind, the ending of its name, its media type and its content. */
 export function companionFiles<Png>(video: Companions<Png>) {
-  return [
-    ['captions', 'vtt', 'text/vtt', vttOf(video.captions)],
-    ['chapters', 'chapters.vtt', 'text/vtt', vttOf(video.chapters)],
-    ['chapterList', 'chapters.txt', 'text/plain', chapterListOf(video.chapters)],
-    ['thumbnail', 'thumbnail.png', 'image/png', video.thumbnail],
-    ['poster', 'png', 'image/png', video.poster],
-    ['transcript', 'md', 'text/markdown', video.transcript],
+  const files = [
+    ['captions', 'text/vtt', vttOf(video.captions)],
+    ['chapters', 'text/vtt', vttOf(video.chapters)],
+    ['chapterList', 'text/plain', chapterListOf(video.chapters)],
+    ['thumbnail', 'image/png', video.thumbnail],
+    ['poster', 'image/png', video.poster],
+    ['transcript', 'text/markdown', video.transcript],
   ] as const;
+  return files.map(
+    ([kind, type, content]) => [kind, COMPANION_ENDINGS[kind], type, content] as const,
+  );
 }
 
 /** One of the videos in a joined video. */
