@@ -107,7 +107,7 @@ export interface ProduceWindow extends Pick<ProduceRequests, 'counts' | 'score'>
 
 /**
  * Chooses the produce requests to draw: those that wait at a leader, and the newest pending, lost, unknown and other ones. It
- * searches back only until it has enough of the last three kinds.
+ * searches back only until it has enough of the last three kinds. An unknown outcome comes with the last retry of its records.
  */
 export function produceWindow(produceRequests: ProduceRequests, view: ClusterView): ProduceWindow {
   const { waiters } = view;
@@ -122,9 +122,15 @@ export function produceWindow(produceRequests: ProduceRequests, view: ClusterVie
     if (isClientRequest(request)) continue;
     shown.add(search(promises, (promise) => promise.request >= request));
   }
+  const lastSentAt = new Map<RecordValue, number>();
   for (let index = promises.size - 1; index >= 0; index -= 1) {
     if (wanted.lost + wanted.unknown + wanted.others === 0) break;
-    const status = at(promises, index)?.status;
+    const { status, values = [] } = at(promises, index) ?? {};
+    if (wanted.unknown > 0)
+      for (const value of values) {
+        if (!lastSentAt.has(value)) lastSentAt.set(value, index);
+        if (status === 'unknown') shown.add(lastSentAt.get(value) ?? index);
+      }
     const group = status === 'lost' || status === 'unknown' ? status : 'others';
     if (status === 'pending') {
       if (shown.size < PENDING_SHOWN) shown.add(index);

@@ -2,7 +2,7 @@
 import type { ConsumerClientView, ProducedRecordView } from '#sim/core/clients-view';
 import type { BrokerId } from '#base/ids';
 import type { RecordValue } from '#sim/core/log';
-import { isMissing, storedValuesOf } from '#sim/core/produce-requests';
+import { hasFailed, isMissing, storedValuesOf } from '#sim/core/produce-requests';
 import { brokerOf, type TrackedProduce } from '#sim/core/view';
 import { series } from '#base/i18n/words';
 import { zoneName } from '#base/i18n/zone-name';
@@ -93,10 +93,20 @@ function recordOutcome(frame: FrameData, { state, offset, value }: ProducedRecor
   return { text: t()[state], tone: tones[state] };
 }
 
+/** The requests without the failures of records that were sent again. A later request with the same value is a retry. */
+function latestAttempts(requests: readonly TrackedProduce[]): readonly TrackedProduce[] {
+  return requests.flatMap((request, at) => {
+    if (!hasFailed(request)) return request;
+    const later = new Set(requests.slice(at + 1).flatMap(({ values }) => values));
+    const values = request.values.filter((value) => !later.has(value));
+    return values.length === 0 ? [] : { ...request, values };
+  });
+}
+
 /** The writes that are not lost, oldest first. */
 function writesOf(frame: FrameData): readonly Write[] {
   const { view, produceRequests, cluster } = frame;
-  const requests = produceRequests.promises
+  const requests = latestAttempts(produceRequests.promises)
     .filter((request) => !isMissing(request))
     .map((request): Write => {
       const { values, acks, error } = request;

@@ -1,5 +1,6 @@
 /** What the stage says must be true of the frame. */
 import { range } from 'd3';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '#sim/core/command';
 import { defined } from '#sim/core/testing/defined';
@@ -112,6 +113,56 @@ test('in random runs, the producer waits for the ISR only with records that a br
       .map(({ chip }) => values.includes(chip.split(/[,–]/).at(-1) ?? ''));
   });
   expect(new Set(isStored)).toEqual(new Set([true]));
+});
+
+test('the producer’s card drops a rejection once the record has been sent again', async () => {
+  const cards = stepsIn(await framesOf('leader-and-followers')).map(producerCard);
+  const outcomes = cards.map(({ lines }) => lines.map(({ chip, text }) => `${chip} ${text}`));
+  expect(outcomes.flat()).toContain('b rejected');
+  expect(outcomes).toContainEqual(['b acknowledged']);
+  expect(outcomes.at(-1)).toEqual(['c acknowledged']);
+});
+
+test('a record has failed on the producer’s card only while its last attempt has', async () => {
+  const attempt = fc.record({
+    values: fc.subarray(['a', 'b', 'c', 'd', 'e', 'f'], { minLength: 1, maxLength: 2 }),
+    fate: fc.constantFrom('acknowledged', 'acknowledged', 'rejected', 'timed out'),
+  });
+  const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
+  await fc.assert(
+    fc.asyncProperty(fc.array(attempt, { minLength: 1, maxLength: 10 }), async (attempts) => {
+      const commands = attempts.flatMap(({ values, fate }): Command[] => {
+        const produce = { type: 'produce', values, acks: 'all' } as const;
+        if (fate !== 'timed out')
+          return [{ ...produce, broker: fate === 'rejected' ? 2 : 1 }, wait(20)];
+        const late = [{ ...produce, timeoutMs: 10 }, wait(30)];
+        return [{ type: 'pause', node: 3 }, ...late, { type: 'resume', node: 3 }, wait(20)];
+      });
+      const frames = await framesOf('leader-and-followers', { commands, isFreePlay: true });
+      const fateOf = (value: string) =>
+        attempts.findLast(({ values }) => values.includes(value))?.fate;
+      const failed = producerCard(defined(frames.at(-1))).lines.filter(({ tone }) => tone !== 'ok');
+      for (const { chip, text } of failed)
+        for (const value of chip.split(/[,–]/))
+          expect(fateOf(value), value).toBe(text === 'rejected' ? text : 'timed out');
+      if (attempts.at(-1)?.fate !== 'acknowledged') expect(failed).not.toEqual([]);
+    }),
+    {
+      numRuns: 25,
+      // The retry is older than the other requests that the card lists.
+      examples: [
+        [
+          [
+            { values: ['a'], fate: 'timed out' },
+            ...['a', 'b', 'c', 'd', 'e'].map((value) => ({
+              values: [value],
+              fate: 'acknowledged' as const,
+            })),
+          ],
+        ],
+      ],
+    },
+  );
 });
 
 test('the producer’s card never puts a loss under the acks of a later write', async () => {
