@@ -21,6 +21,26 @@ test('the high watermark is dragged to a guess, which stays beside the answer @r
   expect(await violationsInBothThemes(page)).toEqual([]);
 });
 
+test('a guess is readable while brokers are marked, and Next submits it @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/kafka/leader-failover/unavailable');
+  await simulator.stepButton('Next').click();
+  const scope = { within: '#prediction' };
+  await page.getByTestId('guess-broker-2').click();
+  const submit = simulator.caption.getByRole('button', { name: 'Guess {2}' });
+  await submit.hover();
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  await page.getByTestId('guess-broker-2').click();
+  await expect(submit).toBeHidden();
+  expect(await violationsInBothThemes(page, scope)).toEqual([]);
+  await page.getByTestId('guess-broker-3').click();
+  await simulator.stepButton('Next').click();
+  await expect(page.getByTestId('guess-verdict')).toContainText('{3}');
+  expect(await violationsInBothThemes(page)).toEqual([]);
+});
+
 test('an article answers a guess, hides its Try it’s rule, and prints everything @rest', async ({
   page,
   browserName,

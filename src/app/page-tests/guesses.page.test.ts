@@ -86,6 +86,19 @@ test('an ISR that no choice offers is marked on the stage, stays as a ghost, and
   await expectText('wrong-predictions', '{1, 3}');
 });
 
+test.each([
+  ['Next', next],
+  ['the key for the next step', () => press('PageDown')],
+  ['the key for the next frame', () => press('ArrowRight')],
+  ['the key for Play', () => press(' ')],
+])('%s submits the brokers that are marked on the stage', async (_, goOn) => {
+  await open('#/kafka/leader-failover/unavailable');
+  await next();
+  for (const broker of [2, 3]) await click(`guess-broker-${broker}`);
+  await goOn();
+  await expectText('caption', '✓ Correct: {2, 3}.');
+});
+
 test('a leader is picked in the cluster view too', async () => {
   await open('#/kafka/leader-imbalance/waiting');
   await next();

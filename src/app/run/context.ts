@@ -97,6 +97,7 @@ export function createRunContext(options: RunOptions): RunContext {
     prompts,
     story,
     turn: (direction) => prompts.turn(direction),
+    submit: prompts.submitMarks,
   });
   const debriefing = new Debriefing(session, player);
   const narrative = new Narrative(session);

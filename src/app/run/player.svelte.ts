@@ -21,6 +21,8 @@ export interface PlayerOptions {
   readonly ontakeover?: () => void;
   /** Called before a move to another stop. Returns true if the current stop showed another prompt instead, which cancels the move. */
   readonly turn?: (direction: -1 | 1) => boolean;
+  /** Called before Play or a step forwards. Returns true if that submitted a guess, whose answer plays instead. */
+  readonly submit?: () => boolean;
 }
 
 /**
@@ -78,6 +80,7 @@ export class Player {
 
   /** Moves by one frame, or one group of frames: forwards with an animation, and backwards at once. */
   step(direction: -1 | 1): void {
+    if (direction === 1 && this.options.submit?.() === true) return;
     this.options.ontakeover?.();
     const earlier = this.steppedTo.slice(-1);
     // A paused transition is resumed, and a running one is completed first.
@@ -164,6 +167,7 @@ export class Player {
   /** Pauses, or plays from here. At the end it starts over. */
   readonly toggle = (): void => {
     const { playing } = this;
+    if (!playing && this.options.submit?.() === true) return;
     this.pause();
     if (!playing) void this.whilePlaying(() => this.play());
   };

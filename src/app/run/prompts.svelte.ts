@@ -107,6 +107,14 @@ export class Prompts {
     this.player().playToFrame(question.answeredAt);
   };
 
+  /** Answers the question on the screen with the brokers that are marked on the stage. Returns false if there are none. */
+  readonly submitMarks = (): boolean => {
+    const { marked } = this.predictions;
+    if (this.question === null || marked.length === 0) return false;
+    this.guess(marked);
+    return true;
+  };
+
   /** Shows the question at the playhead. Returns whether that changed anything. */
   readonly pose = (): boolean => {
     const { question } = this.predictions;
@@ -129,7 +137,9 @@ export class Prompts {
     if (this.session.wanted !== this.session.restsAt) return false;
     const turnsExcursion = (): boolean =>
       this.current === null && this.excursion?.turn(direction) === true;
-    return direction === 1 ? turnsExcursion() || this.pose() : this.back() || turnsExcursion();
+    return direction === 1
+      ? this.submitMarks() || turnsExcursion() || this.pose()
+      : this.back() || turnsExcursion();
   }
 
   /** Resets the prompts, so that a frame begins with its step's caption again. Call this when the playhead has moved. */

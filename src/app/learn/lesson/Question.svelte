@@ -62,10 +62,12 @@
     flex: 1 1 auto;
     min-width: 64px;
     min-height: max(38px, var(--row-height));
-    background: var(--page);
     border-color: var(--accent);
     font-size: var(--text-m);
     font-weight: 600;
+  }
+  .choices button:not(.primary) {
+    background: var(--page);
   }
   @media (width < 1024px) {
     h2 {

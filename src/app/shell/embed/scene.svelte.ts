@@ -65,6 +65,7 @@ export class EmbeddedScene {
   /** One press. Returns false if there is no cue left. */
   go(direction: -1 | 1): boolean {
     const { prompts, player } = this.context;
+    if (direction === 1 && prompts.submitMarks()) return true;
     if (prompts.isCovered && this.asked === null && prompts.excursion?.turn(direction)) return true;
     const cue = this.towards(direction);
     if (cue === undefined) return false;
