@@ -1,5 +1,5 @@
 // Builds lib/, which is all that the npm package contains: the page, the library and the command line, with their dependencies bundled.
-import { chmodSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
@@ -36,9 +36,16 @@ export async function buildEncoder(outDir) {
       copyPublicDir: false,
       license: { fileName: 'encoder.LICENSES.md' },
       lib: { entry: 'src/hosts/recorder/in-browser.ts', formats: ['es'], fileName: 'encoder' },
-      rolldownOptions: { output: { codeSplitting: false } },
+      rolldownOptions: { output: { chunkFileNames: 'encoder-[name].js' } },
     },
   });
+  // The AAC encoder contains a part of FFmpeg. Its worker stays a file that users can replace, as the LGPL asks, and its
+  // README names the sources and says how to build them.
+  const aac = join(root, 'node_modules/@mediabunny/aac-encoder');
+  const copy = (from, to) =>
+    cpSync(join(aac, from), join(outDir, 'encoder-aac', to), { recursive: true });
+  copy('dist/bundles/mediabunny-aac-encoder.worker.js', 'worker.js');
+  for (const name of ['LICENSE', 'README.md', 'licenses', 'src']) copy(name, name);
 }
 
 export async function buildPage(outDir, mode = 'production') {

@@ -123,6 +123,9 @@ describe.each([
     expect(readFileSync(join(installed, 'lib/cli/LICENSES.md'), 'utf8')).toMatch(
       /jsonc-parser[^]*valibot/,
     );
+    expect(readdirSync(join(installed, 'lib/cli/encoder-aac/licenses/ffmpeg'))).toContain(
+      'COPYING.LGPLv2.1',
+    );
     expect(readFileSync(join(installed, 'lib/page/licences/libraries.txt'), 'utf8')).toMatch(
       /d3-[^]*gifenc[^]*idb-keyval[^]*mediabunny[^]*svelte/,
     );

@@ -8,6 +8,7 @@ import type { VideoStill } from '#app/show/video/layout/frames';
 declare function isrscopeWrite(data: string, position: number): Promise<void>;
 
 export async function openWriter(options: VideoOptions) {
+  if (options.format === 'mp4' && options.hasSound) await import('./aac');
   const writer = await loadWriter(options, {
     write: (data, at) => isrscopeWrite(toBase64(data), at),
   });

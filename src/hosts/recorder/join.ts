@@ -1,16 +1,17 @@
 /** Joins video files by copying their packets. Nothing is encoded again, and no file is ever held in memory. */
 import * as media from 'mediabunny';
-import { containerOf } from '#app/show/video/encoder/movie';
+import { AAC_PACKET_SAMPLES, containerOf } from '#app/show/video/encoder/movie';
 import type { Sink, VideoOptions } from '#app/show/video/encoder/protocol';
 
 /** The files have one codec, size and frame rate, and either all have sound or none. `onFrame` may throw to stop. */
 export async function joinVideos(
   files: readonly string[],
-  { format, fps }: Pick<VideoOptions, 'format' | 'fps'>,
+  options: Pick<VideoOptions, 'format' | 'fps' | 'frames'>,
   sink: Sink,
   onFrame: (copied: number) => void,
 ): Promise<void> {
-  const output = containerOf(format, sink);
+  const { fps } = options;
+  const { output, tracks } = containerOf(options, sink);
   let video: media.EncodedVideoPacketSource | undefined;
   let audio: media.EncodedAudioPacketSource | undefined;
   let frames = 0;
@@ -24,12 +25,17 @@ export async function joinVideos(
       if (picture === null) throw new Error(`${file} has no video track`);
       if (video === undefined) {
         video = new media.EncodedVideoPacketSource(picture.codec);
-        output.addVideoTrack(video, { frameRate: fps });
-        if (sound) output.addAudioTrack((audio = new media.EncodedAudioPacketSource(sound.codec)));
+        output.addVideoTrack(video, tracks.video);
+        if (sound)
+          output.addAudioTrack(
+            (audio = new media.EncodedAudioPacketSource(sound.codec)),
+            tracks.audio,
+          );
         await output.start();
       }
-      // An AAC packet has 1,024 samples, and WebCodecs gives an Opus packet 20 ms.
-      const duration = sound?.codec === 'aac' ? 1_024 / sound.meta.decoderConfig.sampleRate : 0.02;
+      // WebCodecs gives an Opus packet 20 ms.
+      const duration =
+        sound?.codec === 'aac' ? AAC_PACKET_SAMPLES / sound.meta.decoderConfig.sampleRate : 0.02;
       const first = frames;
       for await (const packet of picture.packets) {
         onFrame(frames);

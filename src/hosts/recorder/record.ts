@@ -180,16 +180,20 @@ async function recordOne(job: Job, subject: Subject, speech: Speech | undefined,
   for (const warning of [...script.warnings, ...missed]) console.warn(`record: ${id}: ${warning}`);
   const file = join(options.out, `${id}.${options.format}`);
   const stills = stillsOf(shots, options.fps);
-  const progress = progressOf(id + place, framesIn(stills));
+  const frames = framesIn(stills);
+  const progress = progressOf(id + place, frames);
   const sound = speech && soundtrackOf(shots, speech, options.fps);
-  const written = await writeVideoFile<VideoStill[]>({ ...job, file, sound }, async (add) => {
-    let done = 0;
-    for (const batch of chunk(stills, STILLS_PER_CALL)) {
-      progress.at(done);
-      await add(batch, framesIn(batch));
-      done += framesIn(batch);
-    }
-  }).catch((cause: unknown) => {
+  const written = await writeVideoFile<VideoStill[]>(
+    { ...job, file, frames, sound },
+    async (add) => {
+      let done = 0;
+      for (const batch of chunk(stills, STILLS_PER_CALL)) {
+        progress.at(done);
+        await add(batch, framesIn(batch));
+        done += framesIn(batch);
+      }
+    },
+  ).catch((cause: unknown) => {
     throw new Error(`${id}: ${(cause as Error).message}`, { cause });
   });
   progress.done(`${written.summary}, ${stills.length} frames drawn`);
@@ -207,10 +211,11 @@ async function joinParts(job: Job, parts: readonly Part[]) {
   // An MP4's index stays in memory until the end, and takes less than the page frees.
   await stage.close();
   const seconds = parts.reduce((sum, { ms }) => sum + ms / 1_000, 0);
-  const progress = progressOf(id, Math.round(seconds * options.fps));
+  const frames = Math.round(seconds * options.fps);
+  const progress = progressOf(id, frames);
   const files = parts.map(({ file }) => file);
   const bytes = await writeWhole(join(options.out, `${id}.${options.format}`), (sink) =>
-    joinVideos(files, options, sink, (copied) => {
+    joinVideos(files, { ...options, frames }, sink, (copied) => {
       job.signal.throwIfAborted();
       progress.at(copied);
     }),

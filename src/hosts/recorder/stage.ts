@@ -16,7 +16,7 @@ import type { RecordOptions } from './options';
 export interface Site {
   readonly url: string;
   readonly browser: Browser;
-  /** The path of the bundle of in-browser.ts. */
+  /** The path of the bundle of in-browser.ts. The files that it loads are beside it. */
   readonly encoder: string;
 }
 

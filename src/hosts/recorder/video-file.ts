@@ -1,6 +1,6 @@
 /** Has a page encode a video's images, and writes the video to disk while it grows. */
 import { open, rm, stat } from 'node:fs/promises';
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { JSHandle, Page } from 'playwright';
 import { writeVideo } from '#app/show/video/encoder/frame-loop';
 import type {
@@ -19,7 +19,9 @@ export type Codecs = JSHandle<typeof InBrowser>;
 
 /** Loads in-browser.ts into a page of the site. */
 async function codecsIn(page: Page, site: Site): Promise<Codecs> {
-  await page.route('**/encoder.js', (route) => route.fulfill({ path: site.encoder }));
+  await page.route(/\/encoder(-[\w/-]+)?\.js$/, (route) =>
+    route.fulfill({ path: join(dirname(site.encoder), new URL(route.request().url()).pathname) }),
+  );
   return await page.evaluateHandle<typeof InBrowser>("import('/encoder.js')");
 }
 
@@ -55,6 +57,8 @@ interface VideoTask {
   readonly options: VideoOptions;
   readonly signal: AbortSignal;
   readonly file: string;
+  /** How many video frames the source gives, if that is known. */
+  readonly frames?: number;
   /** The page that paints a source's stills. It also encodes them, so that no pixel leaves the browser. It makes only one video. */
   readonly stage?: Stage;
   /** The samples of the video frames `from` inclusive to `to` exclusive. */
@@ -63,7 +67,6 @@ interface VideoTask {
 
 const FALLBACK_HINTS = {
   vp9: 'This browser cannot encode H.264 at this size, so the video is VP9, which some players and editors cannot read in an MP4. Set CHROMIUM_PATH to Chrome or Edge.',
-  opus: 'This browser has no AAC encoder, so the sound is Opus, which some players and editors cannot read in an MP4.',
 };
 
 /** The source gives PNG images, or stills. Returns the video's length, and a summary and hints for the user. */
@@ -73,7 +76,14 @@ export async function writeVideoFile<Image extends Buffer | readonly VideoStill[
 ) {
   const { site, stage } = task;
   const { format, width, height, fps } = task.options;
-  const options = { format, width, height, fps, hasSound: task.sound !== undefined };
+  const options = {
+    format,
+    width,
+    height,
+    fps,
+    frames: task.frames,
+    hasSound: task.sound !== undefined,
+  };
   const started = performance.now();
   let frames = 0;
   let fallbacks: Fallbacks = [];

@@ -12,7 +12,6 @@ const chunks: [data: Uint8Array, position: number][] = [];
 serve<EncoderCalls>(self, {
   async start(options) {
     writer = await loadWriter(options, {
-      isInMemory: true,
       write: (...chunk) => chunks.push(chunk),
       onEncoded(frames) {
         self.postMessage({ type: 'encoded', frames } satisfies Encoded);

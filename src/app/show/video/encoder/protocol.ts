@@ -12,10 +12,12 @@ export interface VideoOptions {
   readonly height: number;
   readonly fps: number;
   readonly hasSound?: boolean;
+  /** The video's length, if it is known. An MP4 begins with its index, and without this stays in memory until it ends. */
+  readonly frames?: number | undefined;
 }
 
-/** The codecs that an MP4 got because the browser lacks H.264 or AAC. Not every player and editor can read them there. */
-export type Fallbacks = readonly ('vp9' | 'opus')[];
+/** The codec that an MP4 got because the browser lacks H.264. Not every player and editor can read it there. */
+export type Fallbacks = readonly 'vp9'[];
 
 /** Writes one video. Each call must wait for the one before it. */
 export interface Writer<Image, Result = Fallbacks> {
@@ -31,8 +33,6 @@ export interface Sink {
   readonly write: (data: Uint8Array, position: number) => unknown;
   /** Called as frames leave the codec, which in Firefox can be long after `frame` has resolved. */
   readonly onEncoded?: (frames: number) => void;
-  /** The whole file is in memory anyway, so an MP4 can begin with its index. */
-  readonly isInMemory?: true;
 }
 
 /** A {@link Writer} in a worker. */
