@@ -48,8 +48,17 @@ async function runAxe(page: Page, runOnly: Axe.RunOnly, scope: Scope): Promise<s
   return await page.evaluate(
     async ({ within, runOnly }) => {
       const { axe } = window as unknown as { axe: typeof Axe };
-      const results = await axe.run(within, { runOnly, resultTypes: ['violations'] });
-      return results.violations.flatMap(({ id, nodes }) =>
+      const results = await axe.run(within, { runOnly, resultTypes: ['violations', 'incomplete'] });
+      // For axe, text in the very colour of its background may be hidden on purpose, so it only asks for a review.
+      const invisible = results.incomplete.map(({ id, nodes }) => ({
+        id,
+        nodes: nodes.filter(({ any }) =>
+          any.some(
+            ({ data }) => (data as { messageKey?: string } | null)?.messageKey === 'equalRatio',
+          ),
+        ),
+      }));
+      return [...results.violations, ...invisible].flatMap(({ id, nodes }) =>
         nodes.map(({ target, html }) => `${id}: ${target.join(' ')} ${html.slice(0, 120)}`),
       );
     },
