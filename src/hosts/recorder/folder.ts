@@ -1,5 +1,5 @@
 /** Decides whether videos may be recorded into a folder. */
-import { existsSync, lstatSync, readFileSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { checkReplaceable, LEDGER, noteAsOwn } from '#hosts/cli/own-files';
@@ -12,6 +12,8 @@ export function checkFolder(
   { out, format }: Pick<RecordOptions, 'out' | 'format'>,
   ids: readonly string[],
 ): void {
+  if (statSync(out, { throwIfNoEntry: false })?.isDirectory() === false)
+    throw new Error(`--out is “${out}”, which is not a folder`);
   if (!existsSync(join(out, LEDGER))) for (const name of listedFiles(out)) noteAsOwn(out, name);
   const names = ids.flatMap((id) => [`${id}.${format}`, ...companionNames(id)]);
   checkReplaceable(out, [GALLERY, LIST, ...names]);
