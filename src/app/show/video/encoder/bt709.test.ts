@@ -1,7 +1,7 @@
 import { mean, range } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { i420Converter } from './bt709';
+import { i420Converter, tagVp9 } from './bt709';
 
 type Colour = readonly [red: number, green: number, blue: number];
 
@@ -22,6 +22,12 @@ test.each<[string, Colour, number[]]>([
     const planes = await i420Converter(2, 2)(frameOf([colour, colour, colour, colour], format));
     expect([...planes.slice(3)]).toEqual(expected);
   }
+});
+
+test('a VP9 key frame from Firefox gets the header that Chromium writes', () => {
+  const header = Buffer.from('82498342027f', 'hex');
+  tagVp9(header);
+  expect(header.toString('hex')).toBe('82498342427f');
 });
 
 test('every image of a series is converted by the standard’s formulas, whichever pixels change', async () => {

@@ -15,6 +15,14 @@ const Y = { r: 11_966, g: 40_254, b: 4_064 };
 const U = { r: -6_596, g: -22_189, b: 28_785 };
 const V = { r: 28_784, g: -26_145, b: -2_639 };
 
+/**
+ * Sets the colour space in a VP9 key frame of profile 0, which has it in the first three bits after its sync code. Firefox leaves
+ * it unknown, and FFmpeg then takes BT.601 whatever the container says.
+ */
+export function tagVp9(keyFrame: Uint8Array): void {
+  keyFrame[4] = ((keyFrame[4] ?? 0) & 0b0001_1111) | 0b0100_0000;
+}
+
 /** Returns a function from a frame of an image to its I420 planes. The next call reuses the result. Both sizes are even. */
 export function i420Converter(width: number, height: number) {
   const planes = new Uint8Array(width * height * 1.5);

@@ -1,6 +1,6 @@
 import * as media from 'mediabunny';
 import { bitrateOf } from '../layout/size';
-import { BT709, i420Converter } from './bt709';
+import { BT709, i420Converter, tagVp9 } from './bt709';
 import { SAMPLE_RATE, type Sink, type VideoOptions, type Writer } from './protocol';
 
 /** Seconds between frames from which a player can start. */
@@ -83,7 +83,8 @@ export async function movieWriter(options: VideoOptions, sink: Sink): Promise<Wr
       // Firefox writes a malformed header for H.264. For Annex B, mediabunny makes the header itself.
       if (config.avc) config.avc = { format: 'annexb' };
     },
-    onEncodedPacket({ timestamp }) {
+    onEncodedPacket({ timestamp, type, data }) {
+      if (codec === 'vp9' && type === 'key') tagVp9(data);
       const frames = Math.round(timestamp * fps) + 1 - encoded;
       encoded += frames;
       sink.onEncoded?.(frames);
