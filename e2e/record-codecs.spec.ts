@@ -39,7 +39,8 @@ async function tracksOf(file: Buffer) {
 /** The luma of each frame as it is stored, which is what a player shows if it ignores the tags. */
 async function lumaOf(page: Page, file: Buffer, frames: readonly number[]) {
   const { video } = await tracksOf(file);
-  const packets = await Array.fromAsync(new EncodedPacketSink(video).packets());
+  const packets = [];
+  for await (const packet of new EncodedPacketSink(video).packets()) packets.push(packet);
   const { codec = '', description } = (await video.getDecoderConfig()) ?? {};
   const chunks = packets.map(({ type, data }) => ({ type, data }));
   await page.goto('./');
