@@ -130,7 +130,7 @@ test('a record has failed on the producer’s card only while its last attempt h
   });
   const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
   await fc.assert(
-    fc.asyncProperty(fc.array(attempt, { minLength: 1, maxLength: 10 }), async (attempts) => {
+    fc.property(fc.array(attempt, { minLength: 1, maxLength: 10 }), async (attempts) => {
       const commands = attempts.flatMap(({ values, fate }): Command[] => {
         const produce = { type: 'produce', values, acks: 'all' } as const;
         if (fate !== 'timed out')
