@@ -1,10 +1,9 @@
-import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
 import { drillById, DRILLS } from '../content/drills';
 import { DRILL_LIMITS } from '../attempt';
 import { filesOf } from '../simulation/files';
 import { Incident } from '../simulation/incident';
 import { oneLine } from '#base/i18n/user-text';
+import { checkReplaceable, writeOwnFile } from '#hosts/cli/own-files';
 import { CliError, EXIT, parseOptions, UsageError, type Subcommand } from '#hosts/cli/subcommand';
 
 export const subcommand: Subcommand = {
@@ -12,7 +11,7 @@ export const subcommand: Subcommand = {
 
   --list          Print the ids of the drills, one to a line
   --variant NAME  Any name. The same name always gives the same variant (1)
-  --out DIR       The folder to write to. Files with the same names are replaced
+  --out DIR       The folder to write to. It replaces only files that isrscope wrote and nobody has changed
 
 It writes each node's logs, describe.txt and metrics.csv. It also writes answer.json, which has the
 "fault" and its "brokers", so remove that file before you hand the folder out.`,
@@ -38,10 +37,8 @@ It writes each node's logs, describe.txt and metrics.csv. It also writes answer.
     if (out === '') throw new UsageError('Name a folder with --out.');
     const files = filesOf(new Incident(drill, variant));
     try {
-      for (const [name, text] of files) {
-        await mkdir(dirname(join(out, name)), { recursive: true });
-        await writeFile(join(out, name), text);
-      }
+      checkReplaceable(out, [...files.keys()]);
+      for (const [name, text] of files) writeOwnFile(out, name, text);
     } catch (error) {
       throw new CliError(`Cannot write to ${oneLine(out)}: ${(error as Error).message}`);
     }

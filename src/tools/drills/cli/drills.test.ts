@@ -32,6 +32,17 @@ describe('isrscope drill', () => {
     expect(await read('controller/controller.log')).toContain('session has timed out');
   });
 
+  test('replaces the files of another variant, but none of the user’s', async () => {
+    const out = join(folder, 'again');
+    const write = (variant: string) => cli(['drill', DRILL.id, '--variant', variant, '--out', out]);
+    expect([(await write('Ada')).code, (await write('Bob')).code]).toEqual([0, 0]);
+    const mine = join(out, 'broker-1', 'server.log');
+    await writeFile(mine, 'mine');
+    const { code, stderr } = await write('Ada');
+    expect([code, await readFile(mine, 'utf8')]).toEqual([2, 'mine']);
+    expect(stderr).toContain(mine);
+  });
+
   test.each([
     [[], 'Name one drill.'],
     [['crash', '--out', folder], 'isrscope drill --list'],
