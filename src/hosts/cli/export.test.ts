@@ -43,7 +43,7 @@ test.each([
   [
     '-',
     PLAYLIST,
-    { kind: 'playlist', text: PLAYLIST.replace(/,"note":"[^"]*"/, '').replace('/1', '/8') },
+    { kind: 'playlist', text: PLAYLIST.replace(/,"note":"[^"]*"/, '').replace('/1', '/9') },
   ],
   ['kips/lost-record', '', { kind: 'comparison', hash: '#/kips/lost-record' }],
   ['-', EXPORTED_RUN, { kind: 'run', modelId: 'minikafka', title: 'Café €5' }],

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { comparisonHashOf, linkRouteOf } from '#documents/files/link-route';
 import links from '#texts/links';
 import { writeLesson } from '#documents/files/lesson-format';
+import { outgoingLesson } from '#documents/files/outgoing';
 import { readAs, type Source } from '#documents/files/read-file';
 import { fileNameOf } from '#base/i18n/file-name';
 import { documentOfPlaylist } from '#documents/migrations/talk-document';
@@ -101,7 +102,7 @@ async function wholeOf(playable: Playable, taken: Set<string>, context: Context)
   const file = {
     id: idOfFile(source, content.title, kind, taken),
     name: source.name,
-    text: source.text,
+    text: 'lesson' in playable ? writeLesson(outgoingLesson(playable.lesson)) : source.text,
     ...(link === undefined ? {} : { code: link.code }),
   };
 
@@ -143,7 +144,7 @@ function namedTry(whole: Whole, label: string, namedAt: string): Subject {
 
 function talkOf(source: Source, taken: Set<string>): RunToRecord {
   const playlist = readAs('playlist', source);
-  const text = writeLesson(documentOfPlaylist(playlist));
+  const text = writeLesson(outgoingLesson(documentOfPlaylist(playlist)));
   const id = idOfFile(source, playlist.title, 'playlist', taken);
   return { id, name: null, text, isLesson: true };
 }
