@@ -56,7 +56,7 @@ test('every relative link leads to a file and a heading that exist', () => {
       )
       // The essay's routes become links between pages, which e2e/articles.spec.ts follows.
       .filter((href) => !(page.endsWith('/essay.md') && href.startsWith('#/')))
-      .filter((href) => !/^https?:/.test(href) && isBroken(page, href))
+      .filter((href) => !/^(https?|data):/.test(href) && isBroken(page, href))
       .map((href) => `${page}: ${href}`),
   );
   expect(broken).toEqual([]);

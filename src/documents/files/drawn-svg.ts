@@ -74,7 +74,10 @@ function undrawnIn(file: string): Range[] {
   }
 
   /** True if the node has an element that something refers to. */
-  function walk(node: ParentNode, { isDrawn, isHtml }: { isDrawn: boolean; isHtml: boolean }) {
+  function walk(
+    node: ParentNode,
+    { isDrawn, isHtml }: { isDrawn: boolean; isHtml: boolean },
+  ): boolean {
     let isNeeded = false;
     for (const child of node.children) {
       if (!isTag(child)) {

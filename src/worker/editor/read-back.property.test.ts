@@ -79,12 +79,9 @@ test('whatever is typed is read back', async () => {
     fc.constantFrom(RUN, '\n', '\n\n', '## ', '---\n', '<!-- ', ' -->', '- ', '> Takeaway: '),
   );
   const text = fc.array(piece, { maxLength: 12 }).map((pieces) => RUN + pieces.join(''));
-  await fc.assert(
-    fc.asyncProperty(fc.array(text, { minLength: 1, maxLength: 2 }), expectReadBack),
-    {
-      numRuns: IS_FULL ? 2_000 : 60,
-    },
-  );
+  await fc.assert(fc.property(fc.array(text, { minLength: 1, maxLength: 2 }), expectReadBack), {
+    numRuns: IS_FULL ? 2_000 : 60,
+  });
 });
 
 test('a document within its limit opens and can be sent, although 0.7.0 stored more JSON than it could read', async () => {

@@ -71,5 +71,5 @@ async function includeProblem(
   if ((first ?? 0) > (last ?? 0)) return t().includesBackwards(labels);
   const played = isRetold ? [] : steps.slice(first, (last ?? 0) + 1);
   const nested = played.find(({ include, replay }) => include ?? replay);
-  return nested === undefined ? null : t().includesNested(nested.name ?? nested.label);
+  return nested === undefined ? null : t().includesNested(nested.name);
 }

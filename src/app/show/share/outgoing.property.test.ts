@@ -144,7 +144,7 @@ async function htmlOf({ session }: Profile, document: CuedDocument, withNotes: b
 
 test('no output has anything private but the notes that were asked for, and each plays the same elsewhere', async () => {
   await fc.assert(
-    fc.asyncProperty(documents, fc.boolean(), async (text, isOf07) => {
+    fc.property(documents, fc.boolean(), async (text, isOf07) => {
       // No program has both Slidev's settings for one slide and the notes of reveal.js.
       fc.pre(!(/^notes?:/im.test(text) && /^---\n(hide|layout):/m.test(text)));
       const author = await authorOf(text, isOf07);

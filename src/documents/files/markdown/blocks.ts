@@ -7,8 +7,6 @@ import { LIST_DEPTH_MAX } from '#documents/lessons/lesson-limits';
 import { FENCE, HEADING, indentOf, RULE, trimmed, type SourceLine } from './document-lines';
 import { directivesIn, isDeckKey, keysIn } from './foreign-keys';
 import { withForeignNotes } from './foreign-notes';
-import { withoutHiddenSlides } from './hidden-slides';
-import { hiddenSelectorsIn } from './hiding';
 import type { Line } from './source-lines';
 import { splitVerbatim, type Verbatim } from './verbatim';
 
@@ -91,9 +89,7 @@ export function blocksOf(lines: readonly SourceLine[]) {
       line += token.raw.split('\n').length - 1;
     }
   }
-  const all = [...found, ...parts].sort((one, other) => one.line - other.line);
-  const selectors = hiddenSelectorsIn(lines.map(({ text }) => text).join('\n'));
-  const blocks = withoutHiddenSlides(all, frontMatter, selectors);
+  const blocks = [...found, ...parts].sort((one, other) => one.line - other.line);
   return { frontMatter, blocks, isDeck, links, definitions };
 }
 

@@ -58,6 +58,11 @@ export function closes(fence: string, line: Line | undefined): boolean {
   return trimmed(line).startsWith(fence) && /^[`~]+ *(<!--|$)/.test(trimmed(line));
 }
 
+/** Whether a line separates slides. reveal.js has `--` between vertical ones. */
+export function endsSlide(text: string): boolean {
+  return RULE.test(text) || text === '--';
+}
+
 function withPlainSpaces(line: string): string {
   return line
     .replace(/[\u200b\u2060\ufeff]/g, '')

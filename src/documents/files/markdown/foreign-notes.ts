@@ -1,7 +1,6 @@
 /** The speaker's notes of reveal.js, which are no comments: what follows `Note:` on a slide, and Pandoc's `::: notes`. */
-import { HEADING, trimmed } from './document-lines';
+import { endsSlide, HEADING, trimmed } from './document-lines';
 import { keysIn } from './foreign-keys';
-import { endsSlide } from './hidden-slides';
 import type { Line } from './source-lines';
 import type { Verbatim } from './verbatim';
 

@@ -1,6 +1,6 @@
 /** The slides that Slidev, reveal.js, Quarto or the CSS of a Marp deck would not show. */
 import type { Block } from './blocks';
-import { RULE } from './document-lines';
+import { endsSlide } from './document-lines';
 import { nameOf } from './fence-names';
 import { hidesSlide } from './foreign-keys';
 import { privacyOf } from './hiding';
@@ -10,11 +10,6 @@ import type { Line } from './source-lines';
 const SLIDE_ATTRIBUTES = /^\s*\.slide:/;
 const SLIDE_CLASSES = /^\s*_?class: *\[?["']?([^\]"'\n]*)/m;
 const HEADING_ATTRIBUTES = /\{([^{}]*)\}$/;
-
-/** Whether a line separates slides. reveal.js has `--` between vertical ones. */
-export function endsSlide(text: string): boolean {
-  return RULE.test(text) || text === '--';
-}
 
 /** A lesson that the file carries belongs to no slide, although it follows the last one. */
 function isCarried(block: Block): boolean {

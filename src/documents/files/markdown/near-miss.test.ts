@@ -95,9 +95,9 @@ test.each(slipped)('slip %# means the same, or is an error near line $line', ({ 
   expect(outcome, text).toEqual(read(CLEAN));
 });
 
-test('in quotes, any such word is a record', () => {
+test('in quotes, any such word is a record', async () => {
   const word = fc.constantFrom('acks:1', 'acks', 'broker', '1', '--', 'wait', '1s', 'broker-2');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { minLength: 1, maxLength: 3 }), (values) => {
       const { steps } = read(`## One\n\`\`\`run\nproduce "${values.join('" "')}"\n\`\`\``);
       expect(steps[0]?.command).toMatchObject({ values });

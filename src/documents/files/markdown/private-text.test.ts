@@ -54,12 +54,12 @@ test('every comment of a line is a note, and one in code is shown', () => {
   });
 });
 
-test('a comment with mistyped marks is an error at its line, whatever follows it', () => {
+test('a comment with mistyped marks is an error at its line, whatever follows it', async () => {
   const dashes = fc.constantFrom('--', '-', '–', '—', '－－', '-–');
   const start = fc.tuple(fc.constantFrom('<!', '<！', '＜！', '<! ', '< !'), dashes);
   const end = fc.oneof(fc.tuple(dashes, fc.constantFrom('>', ' >', '＞', '')), fc.constant(['']));
   const later = fc.constantFrom('', '<!-- Ask. -->', 'The leader --> the follower.');
-  fc.assert(
+  await fc.assert(
     fc.property(start, end, later, (first, last, rest) => {
       const comment = `${first.join('')} Pause here. ${last.join('')}`;
       fc.pre(comment !== '<!-- Pause here. -->');

@@ -11,6 +11,8 @@ import type { Findings } from './findings';
 import { directivesIn } from './foreign-keys';
 import { groupsByHeading, groupsOfDeck } from './groups';
 import { headingOf, type Heading } from './heading';
+import { withoutHiddenSlides } from './hidden-slides';
+import { hiddenSelectorsIn } from './hiding';
 import { nearMissesIn } from './near-miss';
 import { joinedNotes, noteOf } from './notes';
 import { isRemote } from './pictures';
@@ -67,7 +69,9 @@ export function isCommand({ text }: Line): boolean {
 
 /** Throws FileError for a block that never ends, and adds other errors to `findings`. */
 export function outlineOf(lines: readonly SourceLine[], findings: Findings): Outline {
-  const { frontMatter, blocks: all, isDeck, links, definitions } = blocksOf(lines);
+  const { frontMatter, blocks: typed, isDeck, links, definitions } = blocksOf(lines);
+  const selectors = hiddenSelectorsIn(lines.map(({ text }) => text).join('\n'));
+  const all = withoutHiddenSlides(typed, frontMatter, selectors);
   const options = { links, dropsTags: isDeck };
   const fences = all.filter((block) => block.kind === 'fence');
   for (const error of nearMissesIn(all, lines)) findings.add(error);
