@@ -108,7 +108,7 @@
       </th>
       {#each brokers as broker (broker)}
         {const replica = $derived(replicaAt(index, broker))}
-        <!-- The keyboard uses the row's button. -->
+        <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (the keyboard uses the button of the row) -->
         <td class={{ isCurrent }} onclick={seek}>
           {#if replica}{@render replicaCell(replica, replicaAt(index - 1, broker) ?? replica)}{/if}
         </td>
