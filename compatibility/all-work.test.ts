@@ -14,6 +14,7 @@ import { readPlaylist } from '#app/show/present/playlists/playlist-file';
 import { WORK_KINDS } from '#tools/drills/page/homework/work-kinds';
 import { openTab, type Tab } from '#worker/testing/worlds';
 import { endState } from './end-state';
+import { expectCsv } from './output';
 import { restoreDatabases } from './release';
 import { RELEASE_0_6, type ReleasedLesson, type ReleasedTry } from './release-0-6';
 import { RELEASE_0_7 } from './release-0-7';
@@ -206,7 +207,7 @@ describe.each([
     const { code, stdout, stderr } = await cli([...args.slice(0, -1), input]);
     expect(exitCodes, stderr).toContain(code);
     const rowsOf = (text: string) => text.trim().split(/\r?\n/);
-    if (csv !== undefined) expect(rowsOf(stdout)).toEqual(rowsOf(release.text(csv)));
+    if (csv !== undefined) expectCsv(stdout, release.text(csv));
     if (json !== undefined) expect(JSON.parse(stdout)).toMatchObject(json);
     if (lastLine !== undefined)
       expect(JSON.parse(defined(rowsOf(stdout).at(-1)))).toMatchObject(lastLine);

@@ -7,7 +7,7 @@ import { modelFor } from '../command-types';
 import { foldName, matchingName } from '../names';
 import { readConfig } from '../run-config';
 import type { Findings } from './findings';
-import { isDeckKey, keysIn } from './foreign-keys';
+import { hidesSlide, isDeckKey, keysIn } from './foreign-keys';
 import type { Outline } from './sections';
 import { configOf, looksLikeSetting } from './settings';
 import { errorAt, type Line } from './source-lines';
@@ -52,10 +52,12 @@ export function headOf(
   const own = frontMatter.map((each): Line => {
     const key = keys.get(each.line);
     if (key !== undefined) isForeign = !isOurs(key, each);
-    if (key !== undefined && isForeign) findings.leaveOut('keys', key);
+    if (key !== undefined && isForeign && !hidesSlide([each])) findings.leaveOut('keys', key);
     return isForeign ? { ...each, text: '' } : each;
   });
-  for (const { text: key, line } of slideSettings.flatMap(keysIn)) {
+  for (const { text: key, line } of slideSettings
+    .filter((each) => !hidesSlide(each))
+    .flatMap(keysIn)) {
     if (isDeckKey(key) || !looksLikeSetting(key)) findings.leaveOut('keys', key);
     else findings.add(errorAt(line, t().settingOnSlide));
   }

@@ -81,6 +81,9 @@ test.each(HIDDEN_ELEMENTS)('%j is left out, and the notice names its line', (ele
 test.each(HIDDEN_SLIDES)('the slide %j is left out', (slide) => {
   const [before, after] = ['---\ntheme: default\n---\n\n# Title\n\n', `\n\n---\n\n${RUN}`];
   expect(read(before + slide + after).lesson).toEqual(read(before + after).lesson);
+  expect(read(before + slide + after).notice).toMatch(
+    /^What is hidden.*lines: \d+\. .*ignored: theme\.$/,
+  );
 });
 
 test('Slidev hides the first slide by the front matter of the file', () => {
