@@ -17,6 +17,7 @@ const PREFIX = new RegExp(
 /** Kafka ends a line with its logger, which a thread may follow. */
 const LOGGER = /\(\w+(?:\.[\w$]+)+(?::\d+)?\)(?: \[[^\]]*\])?$/;
 const WARNING = /\d:\d\d:\d\d\S* (?:WARN|ERROR|FATAL)\b/;
+const EXCEPTION = /^\w+(?:\.[\w$]+)+(?:Exception|Error)\b/;
 const WARNING_PARTS_MAX = 12;
 /** Programs indent stack traces, settings, JSON and tables. */
 const PRINTED = /^(?:at [\w.$/<>]+\(|\.\.\. |Caused by:|[\w.]+ =|"[^"]*" ?:)| \| | {3}/;
@@ -101,9 +102,14 @@ function warningOf(parts: readonly string[]): string {
   const hasOneWidth = bare.slice(0, -1).every(({ length }) => length === bare[0]?.length);
   // These digits may be one number or two.
   const splitsNumber = /\d\n\d/.test(texts.join('\n'));
+  // An exception is printed below its line, and may end in a number too.
+  const hasException = texts.slice(1).some((text) => EXCEPTION.test(text));
   const [one, other] = [hasOneWidth ? atWidth : '', splitsNumber ? '' : atSpaces].flatMap(
     (text) => {
-      const match = endsWithLogger(text.trimEnd()) || endsMessage(text) ? messageIn(text) : null;
+      const match =
+        endsWithLogger(text.trimEnd()) || (!hasException && endsMessage(text))
+          ? messageIn(text)
+          : null;
       return match === null ? [] : { text, partition: match.partition };
     },
   );
