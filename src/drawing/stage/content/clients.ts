@@ -106,6 +106,13 @@ function latestAttempts(requests: readonly TrackedProduce[]): readonly TrackedPr
 /** The writes that are not lost, oldest first. */
 function writesOf(frame: FrameData): readonly Write[] {
   const { view, produceRequests, cluster } = frame;
+  const producers = view.clients?.producers ?? [];
+  // Only a write with acks=all waits for the ISR, whatever the card says of the producer.
+  const hasLowerAcks =
+    producers.length > 0 &&
+    producers.every(({ settings }) => ['0', '1'].includes(String(settings['acks'])));
+  const otherAcksOf = ({ text }: Words) =>
+    text === t().waitingForIsr && hasLowerAcks ? t().sentWith('all') : undefined;
   const requests = latestAttempts(produceRequests.promises)
     .filter((request) => !isMissing(request))
     .map((request): Write => {
@@ -115,17 +122,12 @@ function writesOf(frame: FrameData): readonly Write[] {
       return {
         ...outcome,
         values,
-        error: error ?? undefined,
+        error: error ?? otherAcksOf(outcome),
         // Why can explain a request only in its own partition.
         selection: cluster === undefined ? { kind: 'request', request: request.request } : null,
         description: t().produceRequest(values.slice(0, 12).map(String).join(' '), acks, result),
       };
     });
-  const producers = view.clients?.producers ?? [];
-  // Only a write with acks=all waits for the ISR, whatever the producer has been set to since.
-  const hasLoweredAcks = producers.every(({ settings }) =>
-    ['0', '1'].includes(String(settings['acks'])),
-  );
   const records = producers
     .flatMap(({ records: newest, oldestPending, lastFailure }) => {
       // A failure stays until it has left the newest records and a later write is acknowledged.
@@ -139,8 +141,6 @@ function writesOf(frame: FrameData): readonly Write[] {
     .sort((one, other) => one.id - other.id)
     .map((record): Write => {
       const outcome = recordOutcome(frame, record);
-      const formerAcks =
-        outcome.text === t().waitingForIsr && hasLoweredAcks ? t().sentWith('all') : undefined;
       const place = cluster?.partitions[record.partition]?.name;
       const key = cluster?.keys.find(({ id }) => id === record.id)?.key;
       const route = key === undefined ? place : `${key} → ${place}`;
@@ -152,7 +152,7 @@ function writesOf(frame: FrameData): readonly Write[] {
           record.exception ??
           (record.state === 'retrying' && frame.staging.use !== 'free play'
             ? (record.brokerError ?? undefined)
-            : formerAcks),
+            : otherAcksOf(outcome)),
       };
     });
   return [...requests, ...records];

@@ -123,6 +123,19 @@ test('the producer’s card drops a rejection once the record has been sent agai
   expect(outcomes.at(-1)).toEqual(['c acknowledged']);
 });
 
+test('the producer’s card says that a waiting write has other acks than the producer', async () => {
+  const commands: Command[] = [
+    { type: 'configureProducer', client: 'app', config: { acks: '1' } },
+    { type: 'pause', node: 3 },
+    { type: 'produce', values: ['a'], acks: 'all' },
+    { type: 'advanceClock', ms: 20 },
+  ];
+  const frames = await framesOf('leader-and-followers', { commands, isFreePlay: true });
+  expect(producerCard(defined(frames.at(-1))).lines).toMatchObject([
+    { text: 'waiting for ISR', error: expect.stringContaining('acks=all') as string },
+  ]);
+});
+
 test('a record has failed on the producer’s card only while its last attempt has', async () => {
   const attempt = fc.record({
     values: fc.subarray(['a', 'b', 'c', 'd', 'e', 'f'], { minLength: 1, maxLength: 2 }),
