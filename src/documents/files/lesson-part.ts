@@ -1,5 +1,6 @@
 /** The part of a lesson that a branch or another document shows. Fields are copied by name, so a new one stays behind until it is listed here. */
 import type { CommandNumber } from '#base/ids';
+import { TITLE_LENGTH_MAX } from '#base/limits';
 import { firstSentence } from '#base/i18n/words';
 import { readTryPosition } from '#base/input/try-position';
 import { commandNumberOfLabel, lessonStepsOf } from '#documents/lessons/check';
@@ -7,7 +8,7 @@ import { withUsedPictures } from '#documents/lessons/document';
 import { without } from '#documents/lessons/edit';
 import { indexOfStep } from '#documents/lessons/find-step';
 import type { LessonStep, Question, Scenario } from '#documents/lessons/scenario';
-import { choicesOf, shownBlocks } from '#documents/lessons/slide';
+import { choicesOf, leavesStage, shownBlocks } from '#documents/lessons/slide';
 
 /** What the includes of `document` show of a lesson. Of a step that they fast-forward, that is the headline, and of one that they retell, no words. */
 export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
@@ -78,6 +79,21 @@ export function includedPartOf(lesson: Scenario, document: Scenario): Scenario {
     breaks: part.breaks.map(({ invariant, at }) => ({ invariant, at: labelOf(at) })),
     ...(tryIt && { tryIt }),
   });
+}
+
+/**
+ * The title under which a document carries a lesson. The audience reads the lesson's own only where `withOrigin` in
+ * `app/show/cues/list.ts` has no heading to name another run by.
+ */
+export function titleShownIn(lesson: Scenario, document: Scenario): string {
+  const steps = lessonStepsOf(document).map(({ step }) => step);
+  const including = steps.filter(({ include }) => include?.scenario === lesson.id);
+  const cueNames = lessonStepsOf(lesson).map(({ step }) => step.name ?? step.label);
+  const hasHeading = ({ name, label, text }: LessonStep) =>
+    name !== undefined && name !== label && text === '' && !cueNames.includes(name);
+  const hasOwnCluster = steps.slice(1).some((step) => !leavesStage(step));
+  if (hasOwnCluster && !including.every(hasHeading)) return lesson.title;
+  return including[0]?.name?.slice(0, TITLE_LENGTH_MAX).trim() || document.title;
 }
 
 /** What the includes of a document reach in a lesson, as in `app/show/cues/included-cues.ts`. */

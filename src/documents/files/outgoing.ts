@@ -8,7 +8,7 @@ import { isStep, type PlaylistItem } from '#documents/lessons/playlist';
 import type { Scenario } from '#documents/lessons/scenario';
 import { documentOfPlaylist } from '#documents/migrations/talk-document';
 import { writeLesson } from './lesson-format';
-import { firstCommandsOf, includedPartOf } from './lesson-part';
+import { firstCommandsOf, includedPartOf, titleShownIn } from './lesson-part';
 import { readAs, type Source } from './read-file';
 import { writePlaylist } from './write-playlist';
 
@@ -25,7 +25,8 @@ export function outgoingLesson(lesson: Scenario, { withNotes } = WITHOUT_NOTES):
   const included = lessonStepsOf(lesson).map(({ step }) => step.include?.scenario);
   const lessons = uniqBy(lesson.lessons ?? [], ({ id }) => id)
     .filter(({ id }) => included.includes(id))
-    .map((carried) => withNumberedPictures(includedPartOf(carried, lesson)));
+    .map((carried) => withNumberedPictures(includedPartOf(carried, lesson)))
+    .map((part) => ({ ...part, title: titleShownIn(part, lesson) }));
   return {
     ...withNumberedPictures(
       withUsedPictures(withNotes ? played : withEachStep(played, (step) => without(step, 'notes'))),

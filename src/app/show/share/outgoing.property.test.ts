@@ -28,7 +28,7 @@ const SVG = `data:image/svg+xml;base64,${btoa('<svg xmlns="http://www.w3.org/200
 const PICTURE = `![A square](SECRET/a.svg)\n\n[SECRET/a.svg]: ${SVG}\n[SECRET-unused]: ${SVG}`;
 const [OWN, OTHER] = ['my-0000000a', 'my-0000000b'];
 
-const INCLUDED = `---\ntitle: Last year\nsummary: SECRET\n---
+const INCLUDED = `---\ntitle: SECRET\nsummary: SECRET\n---
 ## Written {#written}\n\`\`\`run\nproduce x <!-- SECRET -->\nwait 1s\n\`\`\`\nIt was saved OLD.\n\n${PICTURE}\n
 ## SECRET\n\`\`\`run\nproduce SECRET\n\`\`\`\nSECRET\n\n> Takeaway: SECRET`;
 
@@ -145,8 +145,6 @@ async function htmlOf({ session }: Profile, document: CuedDocument, withNotes: b
 test('no output has anything private but the notes that were asked for, and each plays the same elsewhere', async () => {
   await fc.assert(
     fc.property(documents, fc.boolean(), async (text, isOf07) => {
-      // No program has both Slidev's settings for one slide and the notes of reveal.js.
-      fc.pre(!(/^notes?:/im.test(text) && /^---\n(hide|layout):/m.test(text)));
       const author = await authorOf(text, isOf07);
       expect(await whyUnsendable(author.session, () => ({ scenarioId: OWN }))).toBeNull();
       const document = await CuedDocument.open(author.simulator, { scenarioId: OWN });

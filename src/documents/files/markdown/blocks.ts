@@ -5,7 +5,7 @@
 import { Lexer, Tokenizer, type Links, type MarkedToken, type Tokens } from 'marked';
 import { LIST_DEPTH_MAX } from '#documents/lessons/lesson-limits';
 import { FENCE, HEADING, indentOf, RULE, trimmed, type SourceLine } from './document-lines';
-import { directivesIn, isDeckKey, keysIn } from './foreign-keys';
+import { directivesIn, hidesSlide, isDeckKey, keysIn } from './foreign-keys';
 import { withForeignNotes } from './foreign-notes';
 import type { Line } from './source-lines';
 import { splitVerbatim, type Verbatim } from './verbatim';
@@ -64,11 +64,19 @@ export function startsBlock(text: string): boolean {
 /** `definitions` has the data URLs by their labels. Throws FileError for a block that never ends. */
 export function blocksOf(lines: readonly SourceLine[]) {
   const { frontMatter, parts, prose } = withForeignNotes(splitVerbatim(lines));
+  // Settings that only hide a slide make no deck of a lesson whose first steps no rule separates.
+  const firstRule = Math.min(
+    prose.find((line) => RULE.test(trimmed(line)))?.line ?? Infinity,
+    parts.find(({ kind }) => kind === 'slideSettings')?.line ?? Infinity,
+  );
+  const beginsAsLesson =
+    parts.some((part) => part.kind === 'fence' && part.isOwn && part.line < firstRule) ||
+    prose.filter((line) => line.line < firstRule && trimmed(line).startsWith('## ')).length > 1;
   const isDeck =
     keysIn(frontMatter).some(({ text }) => isDeckKey(text)) ||
     parts.some(
       (part) =>
-        part.kind === 'slideSettings' ||
+        (part.kind === 'slideSettings' && !(beginsAsLesson && hidesSlide(part.lines))) ||
         (part.kind === 'comment' && directivesIn(part.text)?.some(isDeckKey)),
     );
   const links: Links = Object.create(null) as Links;

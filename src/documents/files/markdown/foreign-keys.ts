@@ -6,8 +6,9 @@ const MARP =
   /^_?(marp|theme|style|headingDivider|size|math|lang|paginate|header|footer|class|color|transition|background(Color|Image|Position|Repeat|Size)?)$/;
 const SLIDEV =
   /^(layout|highlighter|drawings|mdc|comark|lineNumbers|colorSchema|aspectRatio|canvasWidth|themeConfig|titleTemplate|addons|fonts|defaults|presenter|exportFilename|routerMode|clicks|hideInToc|src)$/;
+/** For Slidev, any word but false hides the slide. MkDocs names the parts of its page under the same key. */
 const HIDING_SETTING =
-  /^ ?["']?_?(hide|hidden|disabled)["']? *[:：] *["']?(true|yes|on|1)["']? *(#.*)?$/i;
+  /^ ?["']?_?(hide|hidden|disabled)["']? *[:：] *["']?(?!(false|no|off|0|null|toc|navigation|footer)\b)\w+["']? *(#.*)?$/i;
 /** Blogs have these too. */
 const COMMON = ['math', 'lang'];
 /** Marp's fitted heading, reveal.js's attributes, and the comments of formatters and linters. */

@@ -1,6 +1,6 @@
 /** The speaker's notes of reveal.js, which are no comments: what follows `Note:` on a slide, and Pandoc's `::: notes`. */
 import { endsSlide, HEADING, trimmed } from './document-lines';
-import { keysIn } from './foreign-keys';
+import { hidesSlide, keysIn } from './foreign-keys';
 import type { Line } from './source-lines';
 import type { Verbatim } from './verbatim';
 
@@ -18,7 +18,7 @@ export function withForeignNotes({ frontMatter, parts, prose }: Split): Split {
   // Marp and Slidev show a line that begins with “Note:”, and only Slidev has settings for one slide.
   const isShownThere =
     keysIn(frontMatter).some(({ text }) => text === 'marp') ||
-    parts.some(({ kind }) => kind === 'slideSettings');
+    parts.some((part) => part.kind === 'slideSettings' && !hidesSlide(part.lines));
   // Directly below a text, any rule but `---` underlines a heading.
   const isBorder = (at: number) =>
     trimmed(prose[at]) === '---' ||

@@ -37,7 +37,7 @@ export function withoutHiddenSlides(
     if (block.kind !== 'comment') return false;
     return SLIDE_ATTRIBUTES.test(block.text)
       ? hides(block.text.replace(SLIDE_ATTRIBUTES, ''))
-      : hidesSlide(block.text.split('\n').map((text) => ({ text }))) ||
+      : /^\s*_?(hide|hidden|disabled): *true *$/im.test(block.text) ||
           hides(`class="${SLIDE_CLASSES.exec(block.text)?.[1]?.replaceAll(',', ' ') ?? ''}"`);
   }
 

@@ -43,7 +43,12 @@ export function privacyOf(
   const condition = valueOf('v-if') || valueOf('v-show');
   // Slidev draws a `RenderWhen` only in the views that it names.
   const views = name.replace('-', '') === 'renderwhen' ? attributes : condition;
-  if (classes.includes('notes') || /(?<!![\w$.]*)\b(is)?presenter/i.test(views)) return 'note';
+  if (
+    classes.includes('notes') ||
+    (name === 'aside' && /\bnote\b/.test(valueOf('class'))) ||
+    /(?<!![\w$.]*)\b(is)?presenter/i.test(views)
+  )
+    return 'note';
   const isHidden =
     STRUCK_OUT.includes(name) ||
     // A template with attributes fills one of Vue's slots.

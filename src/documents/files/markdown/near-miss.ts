@@ -8,8 +8,10 @@ import type { Block } from './blocks';
 import { readCommand } from './commands';
 import { HEADING, trimmed } from './document-lines';
 import { isCode, nameOf, TYPED_BLOCKS } from './fence-names';
+import { hidesSlide } from './foreign-keys';
 import { SLIDE_CLASSES } from './heading';
 import { errorAt, type Line } from './source-lines';
+import { hasBrokenPicture, type InlineOptions } from './spans';
 import { isNearMiss, unknownName } from './unknown-name';
 import type { Fence } from './verbatim';
 import { wordsIn } from './words';
@@ -29,6 +31,7 @@ const LINES_MAX = 100;
 export function nearMissesIn(
   blocks: readonly Block[],
   lines: readonly Line[],
+  options: InlineOptions,
 ): readonly FileError[] {
   const endMarks = new Set(
     lines
@@ -37,6 +40,14 @@ export function nearMissesIn(
   );
   return blocks.flatMap((block) => {
     if (block.kind === 'fence' && isCode(block)) return inCode(block) ?? [];
+    const texts = textsOf(block);
+    if (texts.some((text) => hasBrokenPicture(text, options)))
+      return errorAt(block.line, t().almostPicture);
+    if (
+      block.kind !== 'list' &&
+      hidesSlide(texts.flatMap((each) => each.split('\n')).map((text) => ({ text })))
+    )
+      return errorAt(block.line, t().almostHidden);
     if (block.kind === 'heading') return inHeading(block) ?? [];
     if (block.kind === 'list' && block.items.every(({ text }) => isStrayCommand(text)))
       return errorAt(block.line, t().commandInCaption);
@@ -44,6 +55,13 @@ export function nearMissesIn(
       ? (inParagraph(block, endMarks) ?? [])
       : [];
   });
+}
+
+/** The Markdown that a block shows. */
+function textsOf(block: Block): readonly string[] {
+  if (block.kind === 'list') return block.items.map(({ text }) => text);
+  if (block.kind === 'table') return block.rows.flat();
+  return 'text' in block && block.kind !== 'comment' && block.kind !== 'markup' ? [block.text] : [];
 }
 
 /** `endMarks` are the document's lines without words, of which one may be meant to end a block. */

@@ -86,6 +86,32 @@ test.each(HIDDEN_SLIDES)('the slide %j is left out', (slide) => {
   );
 });
 
+test('a hidden slide leaves the other steps of a lesson as they are', () => {
+  const [before, after] = [`## Title {.title}\n\nHello.\n\n${RUN}`, '## Then\n\nA caption.'];
+  const hidden = '---\nhide: true\n---\n\n# SECRET\n\n- SECRET\n\n';
+  expect(read(before + hidden).lesson).toEqual(read(before).lesson);
+  expect(read(`${before}${hidden}---\n\n${after}`).lesson).toEqual(read(before + after).lesson);
+});
+
+test.each([
+  ['<!-- The leader --> the follower, and SECRET -->', 7],
+  ['<!-- The leader --> the follower, and SECRET --> Said.', 7],
+  ['<!--\nThe leader --> the follower\nSECRET\n-->', 10],
+  ['<1-- SECRET -->', 7],
+  ['Said. !-- SECRET -->', 7],
+  ['![Lag](SECRET/a.png', 7],
+  ['- ![[SECRET/a.png]]', 7],
+  ['---\n\nhide: true\n---\n\n# SECRET', 9],
+])('%j would publish something by a slip, so it is an error at line %i', (text, line) => {
+  expect(errorLineOf(RUN + text)).toBe(line);
+});
+
+test('the path of a picture may have spaces', () => {
+  const path = 'Our customer/Screenshot (2) 10.15.png';
+  const text = `${RUN}![Lag](${path}) ![Other](b.png)\n\n[${path}]: data:image/svg+xml;base64,${btoa('<svg></svg>')}`;
+  expect(stepsOf(text).at(-1)).toMatchObject({ text: '', blocks: [{ of: 'picture', name: path }] });
+});
+
 test('Slidev hides the first slide by the front matter of the file', () => {
   const { lesson } = read(`---\ntheme: default\nhide: true\n---\n\n# SECRET\n\n---\n\n${RUN}`);
   expect(JSON.stringify(lesson)).not.toContain('SECRET');

@@ -25,6 +25,7 @@ const MARK = new RegExp(
     `<(?<element>[a-z][\\w.-]*)(?<attributes>\\s(?:"[^"<]*"|'[^'<]*'|[^<>"'])*)?>`,
     // Struck-out text, and the definition of a link that people use as a comment.
     '(?<unseen>(?<!~)~~[^\\s~][^~\\n]*(?<=\\S)~~(?!~)|^ *\\[(?:\\/\\/|comment)\\]: (?:#|<>) .*)',
+    '(?<close>-->)',
     '\\\\.|``.*?``|`[^`\\n]*`',
     '(?<end>$)',
   ].join('|'),
@@ -59,10 +60,20 @@ export function splitPrivate(document: readonly SourceLine[]) {
     if (old !== undefined && old.text !== text) lines[at] = { ...old, text };
   }
 
-  function take({ groups = {}, index }: RegExpExecArray, line: number): Taken | null {
-    const { comment, almost, element, attributes = '', unseen } = groups;
+  function take(
+    { groups = {}, index }: RegExpExecArray,
+    line: number,
+    isAfterComment: boolean,
+  ): Taken | null {
+    const { comment, almost, close, element, attributes = '', unseen } = groups;
     const end = mark.lastIndex;
     if (almost !== undefined) throw errorAt(line, t().almostNote);
+    // An arrow is text, but not where a note would end: that note had a mistyped start, or an arrow has ended it early.
+    if (
+      close !== undefined &&
+      (isAfterComment || /^ *(\n|$)/.test(whole.slice(end, end + 80)) || whole[index - 1] === '\n')
+    )
+      throw errorAt(line, t().strayNoteEnd);
     if (comment !== undefined) return commentAt(whole, index, line);
     if (unseen !== undefined) return { end };
     const privacy = element === undefined ? null : privacyOf(element, attributes, selectors);
@@ -81,7 +92,7 @@ export function splitPrivate(document: readonly SourceLine[]) {
 
   for (let [at, offset] = [0, 0]; at < lines.length; at += 1) {
     const first = at;
-    let kept = '';
+    let [kept, isAfterComment] = ['', false];
     for (mark.lastIndex = offset; ;) {
       const found = mark.exec(whole);
       if (found === null || found.groups?.['end'] !== undefined) {
@@ -90,13 +101,14 @@ export function splitPrivate(document: readonly SourceLine[]) {
         break;
       }
       const line = lines[at]?.line ?? 1;
-      const taken = take(found, line);
+      const taken = take(found, line, isAfterComment);
       if (taken === null) {
         // A tag may go on in the next line, which is read in its turn.
         if (found.groups?.['element'] !== undefined) mark.lastIndex = found.index + 1;
         continue;
       }
       const { end, note } = taken;
+      isAfterComment ||= note !== undefined;
       kept += whole.slice(offset, found.index);
       const hidesLast =
         note !== undefined &&

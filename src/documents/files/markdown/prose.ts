@@ -7,7 +7,7 @@ import { plainOf } from '#documents/lessons/slide';
 import t from '#texts/markdown-errors';
 import { startsBlock } from './blocks';
 import { isPublic } from './private-text';
-import { inlineOf } from './spans';
+import { hasBrokenPicture, inlineOf } from './spans';
 
 /** The characters that a reader of documents would change. */
 export const UNUSUAL = /[^\S \n]|[^\P{Cc}\n]|[\u200b\u2060]/gu;
@@ -51,7 +51,8 @@ export function markdownOfSpans(
     return withoutBlockStart(line.replace(/^ | $|(?<= ) |\n/g, entityOf));
   });
   // A comment or a line of tags is taken out before the line is read.
-  const isText = (line: string) => isPublic(line) && !/^<[a-z/]/i.test(line) && !startsBlock(line);
+  const isText = (line: string) =>
+    isPublic(line) && !hasBrokenPicture(line, {}) && !/^<[a-z/]/i.test(line) && !startsBlock(line);
   const readsBack = (line: string) =>
     [false, true].every((dropsTags) => isEqual(inlineOf(line, { dropsTags }).spans, spans));
   return lines.find((line) => isText(line) && fits(line) && readsBack(line)) ?? lines.at(-1) ?? '';

@@ -74,7 +74,7 @@ export function outlineOf(lines: readonly SourceLine[], findings: Findings): Out
   const all = withoutHiddenSlides(typed, frontMatter, selectors);
   const options = { links, dropsTags: isDeck };
   const fences = all.filter((block) => block.kind === 'fence');
-  for (const error of nearMissesIn(all, lines)) findings.add(error);
+  for (const error of nearMissesIn(all, lines, options)) findings.add(error);
   const textOf = (text: string) => plainOf(inlineOf(text, options).spans);
   // Only the last takeaway ends the lesson, and any other is a quotation.
   const last = all
@@ -94,7 +94,9 @@ export function outlineOf(lines: readonly SourceLine[], findings: Findings): Out
       return { kind: 'quote', line: block.line, text: block.whole };
     const directives = block.kind === 'comment' ? directivesIn(block.text) : null;
     for (const key of directives ?? []) findings.leaveOut('keys', key);
-    return directives !== null || (block.kind === 'rule' && !isDeck) ? [] : block;
+    return directives !== null || (['rule', 'slideSettings'].includes(block.kind) && !isDeck)
+      ? []
+      : block;
   });
   const titleBlock = isDeck ? blocks.find((block) => block.kind === 'heading') : titleIn(blocks);
   const title = titleBlock && headingOf(titleBlock.text, { links, dropsTags: true }).name;

@@ -29,6 +29,9 @@ const HAN = '[\\p{Script=Han}\\u3001-\\u303f\\uff00-\\uffef]';
 const BREAK_IN_HAN = new RegExp(`(?<=${HAN})\\n(?=${HAN})`, 'gu');
 /** A script or a style, unless it is code or is escaped. */
 const NEVER_SHOWN = /(\\.|`[^`]*`)|<(script|style)[ >][^<]*<\/\2>/gi;
+/** CommonMark wants brackets around a path with a space, and the name of a screenshot has several. */
+const SPACED_PATH =
+  /(?<![`\\])(!\[[^\][\n]{0,1000}\]\()(?=[^<>")\n]* )([^<>"\n]{1,300}?\.(?:png|jpe?g|gif|webp|svg))(?=\))/gi;
 const LEADING_TAG = new RegExp(`^${TAG.source}`, 'i');
 
 class InlineTokenizer extends Tokenizer {
@@ -58,7 +61,9 @@ export function withoutEntities(text: string): string {
 
 export function inlineOf(markdown: string, { links, dropsTags }: InlineOptions = {}): Inline {
   const shown = dropsTags ? markdown.replace(NEVER_SHOWN, '$1') : markdown;
-  const line = joined(shown.replaceAll('\\\n', '\n')).replace(/ {2,}/g, ' ').trim();
+  const line = joined(shown.replace(SPACED_PATH, '$1<$2>').replaceAll('\\\n', '\n'))
+    .replace(/ {2,}/g, ' ')
+    .trim();
   const route = /^<(#\/[^\s<>]*)>$/.exec(line)?.[1];
   if (route !== undefined) return { spans: [{ text: route }], pictures: [], href: route };
   const isHuge = line.length > SPELLING_MAX || line.replace(/\\.|[^*_~[]/g, '').length > MARKS_MAX;
@@ -110,6 +115,12 @@ export function inlineOf(markdown: string, { links, dropsTags }: InlineOptions =
     pictures,
     href: tokens.length === 1 && only?.type === 'link' && pictures.length === 0 ? only.href : null,
   };
+}
+
+/** Whether a picture is begun and is not read as one, so that its path would be shown as text. */
+export function hasBrokenPicture(markdown: string, options: InlineOptions): boolean {
+  const begun = markdown.replace(/\\.|``.*?``|`[^`]*`/g, '').match(/!\[|！\[[^\]]{0,200}\][(（]/g);
+  return begun !== null && begun.length > inlineOf(markdown, options).pictures.length;
 }
 
 /** The description as it was typed. It has no pictures of its own. */

@@ -20,6 +20,7 @@ export const HIDDEN_ELEMENTS = [
 /** Each begins with what ends the slide above. */
 export const HIDDEN_SLIDES = [
   '---\nhide: true\n---\n\n# SECRET\n\n- SECRET\n\n<!-- SECRET -->',
+  '---\nhide: ture\n---\n\n# SECRET',
   '---\nlayout: center\ndisabled: true\n---\n\n# SECRET\n\n```run\nproduce SECRET\n```',
   '---\n\n```yaml\nhide: true\n```\n\n# SECRET',
   '---\n\n# SECRET\n<!-- .slide: data-visibility="hidden" -->\n\n> Takeaway: SECRET',
@@ -34,6 +35,7 @@ export const SPEAKER_NOTES = [
   'Note: SECRET',
   'notes:\nSECRET\n\n- SECRET\n\n### SECRET\n\n```sh\nSECRET\n```',
   '<aside class="notes">\n<p>SECRET</p>\n</aside>',
+  '<aside class="note">SECRET</aside>',
   '::: notes\nSECRET\n:::',
   '<RenderWhen context="presenter">SECRET</RenderWhen>',
 ];
