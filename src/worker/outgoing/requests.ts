@@ -14,6 +14,7 @@ import type { TextFile } from '../protocol';
 import type { OfLesson } from '../protocol/lessons';
 import { findRun } from '../runs/find-run';
 import type { RunContext } from '../runs/run-context';
+import type { StoredLesson } from '../storage/lesson-store';
 
 /**
  * A user's lesson as its author's text has it now, with the user's lessons that it includes. Rejects if one of those texts has
@@ -48,11 +49,18 @@ export async function outgoingFile(
   return { type: 'file', name: fileNameOf(lesson.title, 'lesson.json'), text: writeLesson(lesson) };
 }
 
+/** The stored lessons that have no error, each with the lessons that it included then. Share asks three times in a row. */
+const checked = new WeakMap<StoredLesson, readonly (StoredLesson | null)[]>();
+
 async function current(context: RunContext, id: string): Promise<Scenario> {
   const lessonId = carrierOf(id)?.id ?? id;
-  const { source: text = null, lesson = null } =
-    (await context.scenarios.lessonStore.read(lessonId)) ?? {};
-  if (text === null || lesson === null) return await find(context, id);
+  const store = context.scenarios.lessonStore;
+  const stored = await store.read(lessonId);
+  const { source: text = null, lesson = null } = stored ?? {};
+  if (stored === null || text === null || lesson === null) return await find(context, id);
+  const included = await Promise.all(idsIncludedBy(lesson).map((other) => store.read(other)));
+  if (checked.get(stored)?.every((each, at) => each === included[at]))
+    return await find(context, id);
   const [{ reviewIn }, { saveText }] = await loaded(
     Promise.all([import('../editor/review'), import('../editor/save')]),
   );
@@ -67,5 +75,6 @@ async function current(context: RunContext, id: string): Promise<Scenario> {
   }
   // A tab that was closed between storing the text and replaying it has left an older lesson.
   if (!isEqual(review.lesson, lesson)) await saveText(context, lesson, { text });
+  else checked.set(stored, included);
   return await find(context, id);
 }

@@ -214,3 +214,11 @@ test.each(ERRORS.flatMap((line) => [OWN, OTHER].map((id) => ({ line, id }))))(
     expect(file.text).toContain(line.split(' ')[0]);
   },
 );
+
+test('a talk that could be sent is checked again once its included lesson is deleted', async () => {
+  const author = await authorOf(INCLUDE.replace('---', ''), false);
+  const check = () => whyUnsendable(author.session, () => ({ scenarioId: OWN }));
+  expect(await check()).toBeNull();
+  await author.session.request({ type: 'deleteLesson', id: OTHER });
+  expect(await check()).toMatchObject({ mistake: { lessonId: OWN, line: 5 } });
+});
