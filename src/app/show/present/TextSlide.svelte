@@ -193,6 +193,7 @@
     line-height: 1.7;
     text-align: center;
   }
+  .title .link,
   .title :global(li::marker),
   .title :global(.blocks a) {
     color: inherit;
