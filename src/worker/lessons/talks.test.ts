@@ -45,13 +45,16 @@ test('the link of a talk’s document carries what it shows of the user’s less
   const own = await tab.ask({ type: 'addLesson', text: PLANTED_LESSON, name: null, keep: true });
   const id = await addTalk(tab, '@heading', own.id);
   const code = defined((await tab.ask({ type: 'portableId', id, frame: null })).id);
-  expect(markersIn((await readShareCode(code)).text)).toEqual(SHOWN_BY_TALK);
+  expect(markersIn((await readShareCode(code)).text)).toEqual(
+    // Its audience never reads the title of the lesson.
+    SHOWN_BY_TALK.filter((marker) => marker !== '@title'),
+  );
 
   const recipient = openTab();
   const { run } = await recipient.ask({ type: 'openScenario', scenarioId: code, at: null });
   const scenarioId = defined(run.steps[0]?.include).scenario;
   const included = await recipient.ask({ type: 'openScenario', scenarioId, at: '@shown-label' });
-  expect(included.run.title).toBe('@title');
+  expect(included.run.steps.at(-1)?.name).toBe('@shown-name');
 });
 
 test('a lesson that is made of a document’s run has only its captions', async () => {

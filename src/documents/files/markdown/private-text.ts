@@ -145,7 +145,8 @@ export function splitPrivate(document: readonly SourceLine[]) {
 /** Whether a line reaches the audience as it is. */
 export function isPublic(text: string): boolean {
   try {
-    return splitPrivate([{ text: `. ${text}`, raw: '', line: 1 }]).parts.length === 0;
+    const lines = ['', text].map((each) => ({ text: each, raw: each, line: 1 }));
+    return splitPrivate(lines).parts.length === 0;
   } catch (error) {
     if (error instanceof FileError) return false;
     throw error;

@@ -10,7 +10,7 @@ export const BT709 = {
   fullRange: false,
 } as const;
 
-/** The weights of red, green and blue in units of 2⁻¹⁶. Luma spans 219 of 255 levels, and chroma 224. */
+/** The weights of red, green and blue in 65,536ths. Luma spans 219 of 255 levels, and chroma 224. */
 const Y = { r: 11_966, g: 40_254, b: 4_064 };
 const U = { r: -6_596, g: -22_189, b: 28_785 };
 const V = { r: 28_784, g: -26_145, b: -2_639 };
