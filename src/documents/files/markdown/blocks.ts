@@ -56,7 +56,7 @@ export function startsBlock(text: string): boolean {
     ITEM,
     QUOTE,
     ESCAPED_QUOTE,
-    /^([- ]+$|::|<<<|\[.*\]:)/,
+    /^([- ]+$|::|<<<|#[^\s\d]|\[.*\]:)/,
   ];
   return starts.some((start) => start.test(text));
 }

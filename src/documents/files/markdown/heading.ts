@@ -66,7 +66,7 @@ function classOf(kind: SlideKind): string {
 /** A backslash does not keep a brace from beginning attributes, because Notion writes one there. */
 function spelled(text: string): string {
   const line = markdownOf(text);
-  return /\{\\?[#.-]|(^| )#+$|\\$/.test(line)
+  return /\{ *\\?[#.-]|[{｛][^{]*\p{L}[^{]*[}｝]$|(^| )#+$|\\$/u.test(line)
     ? text.replace(/[^\p{L}\p{N} ,]|^ | $|(?<= ) /gu, entityOf)
     : line;
 }

@@ -107,6 +107,7 @@ test('in quotes, any such word is a record', async () => {
 
 test.each([
   '**Run**',
+  '## Disabled: ELR',
   '#1 is the leader',
   '#kafka has the details.',
   '- crash 1\n- See who leads',

@@ -8,7 +8,6 @@ import type { Block } from './blocks';
 import { readCommand } from './commands';
 import { HEADING, trimmed } from './document-lines';
 import { isCode, nameOf, TYPED_BLOCKS } from './fence-names';
-import { hidesSlide } from './foreign-keys';
 import { SLIDE_CLASSES } from './heading';
 import { errorAt, type Line } from './source-lines';
 import { hasBrokenPicture, type InlineOptions } from './spans';
@@ -24,6 +23,8 @@ const PLAIN_TEXT = /^(text|txt|plain|plaintext)$/;
 /** Marks that are Markdown of their own, as in `**Run**`. */
 const EMPHASIS = /^[*_]+ *$/;
 const MARKS = /^[^\p{L}\p{N}]*/u;
+/** Slidev's setting, outside a slide's front matter. */
+const HIDING_LINE = /^(hide|disabled): *true$/m;
 /** Lines of a paragraph that are looked at. */
 const LINES_MAX = 100;
 
@@ -43,10 +44,7 @@ export function nearMissesIn(
     const texts = textsOf(block);
     if (texts.some((text) => hasBrokenPicture(text, options)))
       return errorAt(block.line, t().almostPicture);
-    if (
-      block.kind !== 'list' &&
-      hidesSlide(texts.flatMap((each) => each.split('\n')).map((text) => ({ text })))
-    )
+    if (block.kind !== 'list' && texts.some((text) => HIDING_LINE.test(text)))
       return errorAt(block.line, t().almostHidden);
     if (block.kind === 'heading') return inHeading(block) ?? [];
     if (block.kind === 'list' && block.items.every(({ text }) => isStrayCommand(text)))
