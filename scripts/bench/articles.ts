@@ -14,10 +14,11 @@ const LESSONS = ['follower-leaves-the-isr', 'one-crash-many-partitions'];
 export async function articlesTable(
   browser: Browser,
   url: string,
-  rounds: number,
+  isTiny: boolean,
 ): Promise<string[][]> {
+  const rounds = isTiny ? 1 : 5;
   const rows = [['First picture, throttled', 'Article', 'Player', 'Ratio (target 0.33×)']];
-  for (const id of LESSONS) {
+  for (const id of isTiny ? LESSONS.slice(0, 1) : LESSONS) {
     const [articles, players]: [number[], number[]] = [[], []];
     for (let round = 0; round < rounds; round += 1) {
       articles.push(await firstPictureMs(browser, `${url}learn/${id}/`));

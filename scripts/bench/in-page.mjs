@@ -7,13 +7,9 @@
 export function installTools() {
   const start = () => performance.mark('bench:');
   const end = (key) => performance.mark(`bench:${key}`);
-  // A page load is measured from here.
-  start();
 
-  // Not the mini-map of a long log, which is a slider too. `--against` a build with a footer needs the second place.
-  const slider = () =>
-    document.querySelector(':is([data-testid="timeline-area"], footer) [role="slider"]');
-  const hasStage = () => document.querySelector('[data-testid="stage"] [role="button"]') !== null;
+  // Not the mini-map of a long log, which is a slider too.
+  const slider = () => document.querySelector('[data-testid="timeline-area"] [role="slider"]');
   const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
   const ANY_CHANGE = { subtree: true, childList: true, attributes: true, characterData: true };
 
@@ -54,25 +50,8 @@ export function installTools() {
     end(key);
   };
 
-  /** Lets deferred work, such as saving the playhead, finish before the next sample. */
-  const settle = () => pause(120);
-
   const press = (key) =>
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-
-  /** Returns a function that sends a pointer event at a fraction (0 to 1) of the timeline's width. */
-  const timelinePointer = () => {
-    // The slider spans only one page of a long run, and the bar above it spans all of the run.
-    const target = document.querySelector('[data-testid="whole-run"]') ?? slider();
-    const { left, width, top } = target.getBoundingClientRect();
-    // A synthetic pointer cannot be captured.
-    target.setPointerCapture = () => undefined;
-    const mouse = { isPrimary: true, pointerId: 7, pointerType: 'mouse', bubbles: true };
-    return (type, fraction) => {
-      const position = { clientX: left + 2 + fraction * (width - 4), clientY: top + 40 };
-      target.dispatchEvent(new PointerEvent(type, { ...position, ...mouse }));
-    };
-  };
 
   window.bench = {
     /** Changes and paints 100 SVG texts in an otherwise empty page. */
@@ -88,22 +67,6 @@ export function installTools() {
       };
       await timeUntilPainted(key, change, null);
       await pause(30);
-    },
-
-    lastFrame: () => Number(slider().ariaValueMax),
-
-    /** Shows the list of scenarios and runs. */
-    async showLearn() {
-      location.hash = '#/library';
-      await until(() => document.querySelector('a[data-scenario]') !== null);
-      await settle();
-    },
-
-    /** Ends the sample that began with the page load, once the stage is painted. */
-    async load(key) {
-      await until(hasStage);
-      await painted();
-      end(key);
     },
 
     /**
@@ -125,104 +88,6 @@ export function installTools() {
         else start();
       }
       observer.disconnect();
-    },
-
-    async seek(key, fraction) {
-      const send = timelinePointer();
-      await timeUntilPainted(key, () => send('pointerdown', fraction));
-      send('pointerup', fraction);
-      await settle();
-    },
-
-    /** Drags the playhead between two fractions of the timeline, with one move and one sample per display frame. */
-    async drag(key, { from, to, moves }) {
-      const send = timelinePointer();
-      send('pointerdown', from);
-      await settle();
-      start();
-      for (let move = 1; move <= moves; move += 1) {
-        send('pointermove', from + ((to - from) * move) / moves);
-        await painted();
-        end(key);
-      }
-      send('pointerup', to);
-      await settle();
-    },
-
-    async dragFault(key, { pixels, moves }) {
-      const find = () => document.querySelector('[data-testid="fault-bar"] .whole');
-      await until(find);
-      const target = find();
-      target.setPointerCapture = () => undefined;
-      const { left, width } = target.getBoundingClientRect();
-      const mouse = { isPrimary: true, pointerId: 7, pointerType: 'mouse', bubbles: true };
-      const send = (type, by) =>
-        target.dispatchEvent(new PointerEvent(type, { clientX: left + width / 2 + by, ...mouse }));
-      const before = target.ariaValueNow;
-      send('pointerdown', 0);
-      await settle();
-      start();
-      for (let move = 1; move <= moves; move += 1) {
-        send('pointermove', (pixels * move) / moves);
-        await painted();
-        end(key);
-      }
-      if (target.ariaValueNow === before) throw new Error('The fault did not move.');
-      send('pointercancel', pixels);
-      await painted();
-      await until(() => target.closest('[aria-busy="true"]') === null);
-      await settle();
-    },
-
-    async moveSlider(key, fraction) {
-      const find = () => document.querySelector('[data-testid="try-it"][data-complete="true"]');
-      await until(find);
-      const input = find().querySelector('input[type="range"]');
-      const index = Math.floor(fraction * Number(input.max));
-      const move = () => {
-        input.value = index < input.valueAsNumber ? index : index + 1;
-        input.dispatchEvent(new Event('input', { bubbles: true }));
-      };
-      // The thumb moves at once, but the chart's marker moves together with the stage.
-      const marker = find().querySelector('svg line');
-      const before = marker.getAttribute('x1');
-      const shown = until(() => marker.getAttribute('x1') !== before, marker);
-      await timeUntilPainted(key, move, shown);
-      await pause(30);
-    },
-
-    /** Clicks a control on the stage, and times it until the control shows the new state. */
-    async pressControl(key, id) {
-      const find = () => document.querySelector(`[data-control="${id}"]`);
-      await until(find);
-      const before = find().ariaLabel;
-      const click = () => find().dispatchEvent(new MouseEvent('click', { bubbles: true }));
-      await timeUntilPainted(
-        key,
-        click,
-        until(() => find()?.ariaLabel !== before),
-      );
-      await pause(400);
-    },
-
-    async pressKey(key, name) {
-      await timeUntilPainted(key, () => press(name));
-      await settle();
-    },
-
-    /** Opens the scenario at a fraction of the list. Only a scenario's row has a progress circle. */
-    async openScenario(key, fraction) {
-      const title = () => document.querySelector('[data-testid="title"]')?.textContent;
-      const before = title();
-      const open = `/${location.hash.split('/')[2]}/`;
-      await window.bench.showLearn();
-      const rows = [...document.querySelectorAll('[data-testid="course"] a[data-scenario]')].filter(
-        (row) => !row.hash.includes(open),
-      );
-      const shown = until(() => hasStage() && title() !== before);
-      await timeUntilPainted(key, () => rows[Math.floor(fraction * rows.length)].click(), shown);
-      await until(() => document.querySelector('[data-idle="true"]') !== null);
-      await settle();
     },
   };
 }

@@ -1,19 +1,25 @@
+import { importTypeScript } from '../typescript.mjs';
 import { workerHeapBytes } from './memory.mjs';
+import { openRun, withPages } from './pages.ts';
 
 const ROUNDS = 3;
 
 /**
- * Plays a short and a long live run in turns, at normal speed. `files` are their texts, `times` the engine's figures and
- * `lengths` their numbers of events. Returns the rows of a growth table, and an estimate for an hour of play.
+ * Plays a short and a long live run in turns, at normal speed. `lengths` are their numbers of events.
+ * Returns the rows of a growth table, and an estimate for an hour of play.
  */
-export async function measureLive(figures, { files, times }, lengths, { roundsMax, livePlayMs }) {
+export async function measureLive(context, url, { liveLengths: lengths, roundsMax, livePlayMs }) {
   console.error('Measuring live play');
+  const { liveRunFile, measureLiveFrames } = await importTypeScript(
+    'src/hosts/bench/live-bench.ts',
+  );
+  const times = measureLiveFrames(lengths);
   const urls = [];
-  for (const file of files) urls.push((await figures.importRun(file))[0]);
+  for (const frames of lengths) urls.push(await openRun(context, url, liveRunFile(frames)));
   const cpu = [[], []];
   const rates = [];
   const heaps = [];
-  await figures.withPages(urls, async (pages) => {
+  await withPages(context, urls, async (pages) => {
     for (let round = 0; round < Math.min(ROUNDS, roundsMax); round += 1) {
       for (const [index, page] of pages.entries()) {
         const { cpuMs, paints, events } = await play(page, livePlayMs);

@@ -67,9 +67,11 @@ export function recorderTable({ root, pageDir, against, isTiny }: Task): string[
     row('One lesson', [LESSON]),
     ...(against.length > 0
       ? against.map((checkout) => row(`One lesson in ${checkout}`, [LESSON], checkout))
-      : [
-          row('One lesson at a third of the pace', [LESSON, '--pace', '0.33']),
-          row('One lesson with a voice', [LESSON, ...VOICE]),
-        ]),
+      : isTiny
+        ? []
+        : [
+            row('One lesson at a third of the pace', [LESSON, '--pace', '0.33']),
+            row('One lesson with a voice', [LESSON, ...VOICE]),
+          ]),
   ];
 }

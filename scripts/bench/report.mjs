@@ -3,20 +3,8 @@
 /** With fewer samples, the 95th percentile would only be the maximum. */
 const P95_SAMPLES_MIN = 40;
 
-export function report({ figures, growth, models, lengths, sideBySide, cluster }) {
-  const discrete = figures.filter(({ continuous }) => !continuous);
-  const modelGrowth = models.map(({ name, times }) => ({ name, unit: 'ms', values: times }));
-  return [
-    ratioTable('Main-thread CPU time', 'cpu', figures),
-    ratioTable('Elapsed time until painted', 'elapsed', discrete),
-    growthTable([...modelGrowth, ...growth], lengths),
-    sideBySideTable(sideBySide),
-    clusterTable(cluster),
-  ].join('\n\n');
-}
-
 /** Shows how the median of each other build differs from that of the first. */
-export function comparisonReport({ figures }, builds) {
+export function comparisonReport(figures, builds) {
   const compare = (title, field, rows) =>
     table(
       [title, ...builds.map(({ name }) => name)],
@@ -56,72 +44,9 @@ export function ratioTable(title, field, figures) {
   );
 }
 
-function sideBySideTable(samples) {
-  const [one, two] = samples.map((list) => median(list.map(({ cpu }) => cpu)));
+function growthTable(rows, lengths) {
   return table(
-    ['Main-thread CPU time (median)', 'One run', 'Two runs', 'Factor (at most 2.2×)'],
-    [['Playback frame', `${number(one)} ms`, `${number(two)} ms`, `${(two / one).toFixed(2)}×`]],
-  );
-}
-
-function clusterTable(samples) {
-  const [stage, cluster] = samples.map((list) => median(list.map(({ cpu }) => cpu)));
-  const factor = `${(cluster / stage).toFixed(2)}×`;
-  return table(
-    ['Main-thread CPU time (median)', 'Stage', 'Cluster view', 'Factor (at most 2×)'],
-    [['Playback frame of a cluster', `${number(stage)} ms`, `${number(cluster)} ms`, factor]],
-  );
-}
-
-export function partitionsTable(rows) {
-  const medianOf = ({ samples }, unit) => median(samples.map((sample) => sample[unit]));
-  const cells = (row, unit, label) => [
-    `${number(medianOf(row, unit))} ${label}`,
-    `${(medianOf(row, unit) / medianOf(rows[0], unit)).toFixed(2)}×`,
-  ];
-  const perFrame = (row) => medianOf(row, 'ms') / medianOf(row, 'frames');
-  return table(
-    ['Partitions (median)', 'Time', 'Factor', 'Factor for a frame', 'Memory', 'Factor'],
-    rows.map((row) => [
-      row.name,
-      ...cells(row, 'ms', 'ms'),
-      `${(perFrame(row) / perFrame(rows[0])).toFixed(2)}×`,
-      ...cells(row, 'mb', 'MB'),
-    ]),
-  );
-}
-
-export function wholeClusterTable(brokers, rows) {
-  const medianOf = ({ samples }, part) => median(samples.map((sample) => sample[part]));
-  const share = (row, part) =>
-    `${number((100 * medianOf(row, part)) / medianOf(row, 'reading'))} % (${number(medianOf(row, part))} ms)`;
-  return table(
-    [
-      `${brokers} brokers`,
-      'Input',
-      'Reading',
-      'Against a tenth',
-      'What-if, a broker',
-      'What-if, a zone',
-      'Restart plan',
-      'Peak memory',
-    ],
-    rows.map((row) => [
-      `${row.name}, ${row.partitions.toLocaleString('en')} partitions`,
-      `${number(row.bytes / 1e6)} MB`,
-      `${number(medianOf(row, 'reading'))} ms`,
-      row.tenth ? `${number(medianOf(row, 'reading') / medianOf(row.tenth, 'reading'))}×` : '',
-      share(row, 'broker'),
-      share(row, 'zone'),
-      `${number(medianOf(row, 'plan'))} ms`,
-      `${number(Math.max(...row.samples.map(({ mb }) => mb)))} MB`,
-    ]),
-  );
-}
-
-export function growthTable(rows, lengths, label = (length) => `${number(length)} events`) {
-  return table(
-    ['Growth (median)', ...lengths.map((length) => label(length)), 'Factor'],
+    ['Growth (median)', ...lengths.map((length) => `${number(length)} events`), 'Factor'],
     rows.map(({ name, unit, values }) => {
       const [short, long] = values.map(median);
       return [

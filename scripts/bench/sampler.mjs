@@ -1,39 +1,33 @@
-import { openWindow } from './windows.mjs';
+import { openWindow } from './pages.ts';
 
 const MARK = 'bench:';
 
 /** Calls a method of `window.bench` (in-page.mjs). */
-export function act(page, method, key, argument) {
-  return page.evaluate(([name, ...rest]) => window.bench[name](...rest), [method, key, argument]);
+export function act(page, method, key) {
+  return page.evaluate(([name, ...rest]) => window.bench[name](...rest), [method, key]);
 }
 
 /** Takes samples in turn with the baseline, so that a change in the machine's speed affects both alike. */
 export class Sampler {
-  static async open(context, { roundsMax }) {
+  static async open(context) {
     const page = await openWindow(context);
     // The window's first document is older than the context's init script.
     await page.goto('data:text/html,<!doctype html>');
-    return new Sampler(context.browser(), page, roundsMax);
+    return new Sampler(context.browser(), page);
   }
 
-  constructor(browser, baselinePage, roundsMax) {
-    this.roundsMax = roundsMax;
+  constructor(browser, baselinePage) {
     this.browser = browser;
     this.baselinePage = baselinePage;
   }
 
   /**
-   * Runs every task once per round. A task is `(key, round) => Promise` and ends its samples with that key. Returns
+   * Runs every task once per round. A task is `(key) => Promise` and ends its samples with that key. Returns
    * `{ baseline, samples }`, with a list of samples for each task. A sample has `cpu` and `elapsed` in ms, and
    * a `tag` if it ended with `key:tag`.
    */
-  async alternate(tasks, { rounds: wanted, roundsMin = 1, baselinesPerRound = 1 }) {
-    const rounds = Math.max(roundsMin, Math.min(wanted, this.roundsMax));
-    const baseline = async (key) => {
-      for (let count = 0; count < Math.min(baselinesPerRound, this.roundsMax); count += 1) {
-        await act(this.baselinePage, 'baseline', key);
-      }
-    };
+  async alternate(tasks, rounds) {
+    const baseline = (key) => act(this.baselinePage, 'baseline', key);
     const all = [baseline, ...tasks];
     // Only a trace gives the CPU time of a thread. With this one category, it records little but our marks.
     await this.browser.startTracing(undefined, { categories: ['-*', 'blink.user_timing'] });
@@ -41,7 +35,7 @@ export class Sampler {
       for (let turn = 0; turn < all.length; turn += 1) {
         // Rotate the order, so that no task is always the first of its round.
         const index = (round + turn) % all.length;
-        await all[index](String(index), round);
+        await all[index](String(index));
       }
     }
     const { traceEvents } = JSON.parse(await this.browser.stopTracing());

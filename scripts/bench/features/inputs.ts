@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { range } from 'es-toolkit';
 import { keysOfPartitions } from '#sim/models/kafka/topics/key-partition';
 import { drillWork, submissionLink } from '#tools/drills/worker/testing/submissions';
-import { clusterWorkloads } from '#tools/logs/bench/cluster-inputs';
+import { IncidentText } from '#tools/logs/testing/incident-text';
 
 /** The size of each small input. */
 export interface Sizes {
@@ -34,7 +34,7 @@ export async function writeInputs(folder: string, sizes: Sizes, factor: number):
   const links = range(sizes.students * factor).map((at) =>
     submissionLink(`Student ${at}`, drillWork(`Student ${at}`)),
   );
-  const logs = clusterWorkloads(30, sizes.partitions * factor).at(-1)?.texts ?? [];
+  const logs = logsOf(sizes.partitions * factor);
   return {
     run: written('run.json', JSON.stringify(runOf(sizes.minutes * factor))),
     document: written('document.md', documentOf(sizes.steps * factor)),
@@ -42,6 +42,17 @@ export async function writeInputs(folder: string, sizes: Sizes, factor: number):
     submissions: written('class.txt', (await Promise.all(links)).join('\n')),
     out,
   };
+}
+
+/** The controller's log and the describe output of 30 brokers in three zones, of which one crashes and returns. */
+function logsOf(partitions: number): string[] {
+  const incident = new IncidentText({ brokers: 30, partitions, zones: 3 })
+    .begin(0)
+    .fence(600, 1)
+    .start(700, 1)
+    .rejoin([705, 760], 1)
+    .electPreferred(900);
+  return [incident.log, incident.describe(1200)];
 }
 
 const BROKERS = [1, 2, 3, 4, 5];

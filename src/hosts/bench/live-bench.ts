@@ -4,7 +4,10 @@ import { transitionTo } from '#sim/engine/playback/transition-to';
 import { openTrackOf, type TrackHandle } from '#sim/engine/track-handle';
 import { kafka } from '#sim/models/kafka/model';
 import { kafkaLoad } from './long-run';
-import type { Lengths, Times } from './model-bench';
+
+/** The numbers of frames in a short and in a long run, and the samples of each. */
+type Lengths = readonly [number, number];
+type Times = readonly [number[], number[]];
 
 /** Three brokers, a producer that writes one record a second, and a consumer. */
 const CONFIG: ClusterConfig = {
@@ -33,15 +36,15 @@ export function liveRunFile(frames: number): string {
 }
 
 /** Times in µs that the engine needs for one more live frame, with its transition, in a short and in a long run. */
-export function measureLiveFrames(lengths: Lengths, now: () => number): Times {
+export function measureLiveFrames(lengths: Lengths): Times {
   const [short, long] = [liveTrack(lengths[0]), liveTrack(lengths[1])];
   const sample = (whole: TrackHandle): number => {
     // A copy, so that the short run stays short. Its first tick grows the copied arrays, and is not timed.
     const track = whole.upTo(whole.commands.length);
     tick(track);
-    const [start, from] = [now(), track.frameCount];
+    const [start, from] = [performance.now(), track.frameCount];
     for (let ticks = 0; ticks < TICKS_PER_SAMPLE; ticks += 1) tick(track);
-    return (1_000 * (now() - start)) / (track.frameCount - from);
+    return (1_000 * (performance.now() - start)) / (track.frameCount - from);
   };
   const pairs = Array.from({ length: SAMPLES }, () => [sample(short), sample(long)] as const);
   return [pairs.map(([time]) => time), pairs.map(([, time]) => time)];
