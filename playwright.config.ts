@@ -2,7 +2,7 @@ import { defineConfig, devices, type Project } from '@playwright/test';
 import { INSECURE_HOST } from './e2e/insecure-host';
 import { findChromium, findFirefox } from './scripts/browsers.mjs';
 import { FRUGAL_CHROMIUM } from './scripts/tests/frugal.mjs';
-import { BROWSER_TEST_MS, WAIT_MS } from '#testing/time-limits';
+import { TEST_MS, WAIT_MS } from '#testing/time-limits';
 
 // The server and the programs under test inherit the environment. A test that needs the site's URL passes its own.
 delete process.env['SITE_URL'];
@@ -12,12 +12,9 @@ if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['H
 const chromiumPath = findChromium({ headlessShell: !process.env['HEADED'] });
 const firefoxPath = findFirefox();
 const port = Number(process.env['PORT'] ?? 4183);
-const WEBKIT_TESTS = 'webkit/*.spec.ts';
-const BENCHMARK_TEST = 'bench.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
 const chromium: Project = {
-  testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
   use: {
     ...devices['Desktop Chrome'],
     viewport,
@@ -42,27 +39,24 @@ export default defineConfig({
   // Tests spend a part of their time waiting, so four keep two cores busy.
   workers: 4,
   forbidOnly: Boolean(process.env['CI']),
-  timeout: BROWSER_TEST_MS,
+  timeout: TEST_MS,
   expect: { timeout: WAIT_MS },
-  retries: process.env['CI'] ? 1 : 0,
   reporter: 'list',
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     viewport,
     actionTimeout: WAIT_MS,
-    // Tracing every test costs too much CPU. CI retries a failed test, and that run is traced.
-    trace: 'on-first-retry',
+    // Tracing every test costs too much CPU. To trace one, repeat it with `--trace on`.
+    screenshot: 'only-on-failure',
     // Every test begins as a first visit; offline.spec.ts is about later ones.
     serviceWorkers: 'block',
   },
   projects: [
-    // A title that ends with `@quick` is a journey of `npm test`, and one with `@rest` of `npm run test:rest`.
-    { ...chromium, name: 'chromium-quick', grep: /@quick/ },
-    { ...chromium, name: 'chromium-rest', grep: /@rest/ },
-    { ...chromium, name: 'chromium-nightly', grepInvert: /@quick|@rest/ },
+    { ...chromium, name: 'core', testDir: 'e2e/core' },
+    { ...chromium, name: 'chromium', testIgnore: 'e2e/{core,webkit}/*' },
     {
       name: 'firefox',
-      testIgnore: [WEBKIT_TESTS, BENCHMARK_TEST],
+      testMatch: 'e2e/core/journeys.spec.ts',
       use: {
         browserName: 'firefox',
         // Debian's Firefox cannot be driven by Playwright's own protocol, only over WebDriver BiDi.
@@ -85,10 +79,7 @@ export default defineConfig({
       },
     },
     // Its tests start the browser themselves. One at a time, because two displays can race for the same number.
-    { name: 'webkitgtk', testMatch: WEBKIT_TESTS, workers: 1 },
-    // It needs the machine to itself, because a starved page paints no frames to measure. The dependency makes it run
-    // after all other projects, and `--no-deps` runs it alone.
-    { name: 'benchmark', testMatch: BENCHMARK_TEST, dependencies: ['chromium-nightly'] },
+    { name: 'webkit', testDir: 'e2e/webkit', workers: 1 },
   ],
   webServer: {
     // Without the last flag, Vite refuses to serve the tests while `npm start` is running.

@@ -1,7 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
-import { IS_FULL } from '#testing/sweep';
 import { TEST_MS, WAIT_MS } from '#testing/time-limits';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
@@ -24,6 +23,7 @@ const CORE_TESTS = [
   'src/drawing/motion.test.ts',
 ];
 const SVELTE_ENV = fileURLToPath(new URL('src/app/testing/svelte-env.ts', import.meta.url));
+const FAST_CHECK_SETUP = 'src/testing/fast-check-setup.ts';
 const SHARED = {
   // Loading the models and scenarios again for each file would take as long as the tests themselves.
   isolate: false,
@@ -33,7 +33,7 @@ const SHARED = {
   hookTimeout: TEST_MS,
   expect: { poll: { interval: 20, timeout: WAIT_MS } },
 };
-const IN_NODE = { ...SHARED, setupFiles: ['vite/test-setup.ts'] };
+const IN_NODE = { ...SHARED, setupFiles: [FAST_CHECK_SETUP, 'vite/test-setup.ts'] };
 
 export default defineConfig({
   test: {
@@ -75,14 +75,14 @@ export default defineConfig({
           // Otherwise the page and CodeMirror's own packages each load a copy of its state module.
           server: { deps: { inline: [/@codemirror\//] } },
           include: [PAGE_TESTS],
-          setupFiles: ['src/app/testing/setup.ts'],
+          setupFiles: [FAST_CHECK_SETUP, 'src/app/testing/setup.ts'],
         },
       },
-      // It builds the package twice, and needs the npm registry.
+      // It packs the page that is built in dist/.
       {
         test: {
           name: 'package',
-          include: IS_FULL ? ['scripts/package/*.check.ts'] : [],
+          include: ['scripts/package/*.check.ts'],
           testTimeout: TEST_MS,
           hookTimeout: TEST_MS,
         },
@@ -90,7 +90,6 @@ export default defineConfig({
     ],
     // By default, Vitest leaves one core idle.
     maxWorkers: '100%',
-    ...(IS_FULL ? {} : { testNamePattern: /^(?!.* @full$)/ }),
     coverage: { provider: 'v8', include: ['src/**/*.ts'] },
   },
 });

@@ -9,7 +9,7 @@ const INSPECTOR = { within: '[data-testid="inspector"]' };
 const STAGE = { within: '[data-testid="stage"]' };
 const DIALOG = { within: 'dialog' };
 
-test('axe finds nothing at a question, on the stage, on any tab or in the dialogs @rest', async ({
+test('axe finds nothing at a question, on the stage, on any tab or in the dialogs', async ({
   simulator,
   page,
 }) => {
@@ -87,7 +87,7 @@ test('axe finds nothing on a phone, at a violated invariant or in the inspector'
   }
 });
 
-test('a whole scenario can be learned with the keyboard alone @rest', async ({ simulator }) => {
+test('a whole scenario can be learned with the keyboard alone', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open();
   await page.getByRole('link', { name: 'isrscope' }).press('Tab');

@@ -31,7 +31,7 @@ function withOwnShapes(html: string): string {
   return html.replace(/<use href="#(s\d+)"\/>/g, (_, id: string) => shapes.get(id) ?? '');
 }
 
-test('without scripts, every page is reached from the home page, and is small and its own @rest', () => {
+test('without scripts, every page is reached from the home page, and is small and its own', () => {
   const pages = new Map([['', fileAt('').toString()]]);
   const files = new Map<string, Buffer>();
   const broken: string[] = [];
@@ -82,7 +82,7 @@ test('without scripts, every page is reached from the home page, and is small an
   );
 });
 
-test('a lesson’s figures have their epochs on a phone too @rest', () => {
+test('a lesson’s figures have their epochs on a phone too', () => {
   const labelled = COURSE.flatMap((id) =>
     allOf(withOwnShapes(fileAt(`learn/${id}/`).toString()), /(<figure.*?<\/figure>)/gs).flatMap(
       (figure, at) => {
@@ -100,7 +100,7 @@ test('a lesson’s figures have their epochs on a phone too @rest', () => {
   expect(labelled.filter(({ narrow }) => narrow === false)).toEqual([]);
 });
 
-test('a lesson’s rationale precedes its takeaway, and is in no script @rest', () => {
+test('a lesson’s rationale precedes its takeaway, and is in no script', () => {
   const scripts = readdirSync('dist/assets')
     .filter((name) => name.endsWith('.js'))
     .map((name) => fileAt(`assets/${name}`))
@@ -122,7 +122,7 @@ const positionsIn = (page: Page) =>
       all.map((each) => Math.round(each.getBoundingClientRect().top + scrollY)),
     );
 
-test('a figure plays and the Try it works in place, with one worker and no shift @rest', async ({
+test('a figure plays and the Try it works in place, with one worker and no shift', async ({
   simulator,
   page,
 }) => {
@@ -200,9 +200,7 @@ test('a known message has its answer, and a figure that plays', async ({ simulat
   await expect(page.getByTestId('caption')).toContainText('The leader gives up on broker 3');
 });
 
-test('the page on the ISR plays figures of several runs, each to its end @rest', async ({
-  page,
-}) => {
+test('the page on the ISR plays figures of several runs, each to its end', async ({ page }) => {
   await page.goto('learn/replication-in-one-minute/#flapping');
   const link = page.getByRole('link', { name: 'How a follower leaves the ISR and rejoins it' });
   await expect(link).toBeInViewport();
@@ -225,7 +223,7 @@ test('the page on the ISR plays figures of several runs, each to its end @rest',
   expect(page.workers()).toHaveLength(1);
 });
 
-test('a moment of the page on the ISR opens in the sandbox, where one action makes a follower flap @rest', async ({
+test('a moment of the page on the ISR opens in the sandbox, where one action makes a follower flap', async ({
   page,
 }) => {
   await page.goto('learn/isr/');

@@ -21,7 +21,7 @@ test('killing the browser keeps the run', async ({ browserName, baseURL, launchO
   await second.kill();
 });
 
-test('killing the browser right after “Solved” keeps the homework @rest', async ({
+test('killing the browser right after “Solved” keeps the homework', async ({
   browserName,
   baseURL,
   launchOptions,
@@ -43,7 +43,7 @@ test('killing the browser right after “Solved” keeps the homework @rest', as
   }
 });
 
-test('killing the browser as a goal is met keeps the goal, and the sandbox that followed an undo @rest', async ({
+test('killing the browser as a goal is met keeps the goal, and the sandbox that followed an undo', async ({
   browserName,
   baseURL,
   launchOptions,

@@ -10,7 +10,7 @@ async function finished(page: Page): Promise<void> {
   await expect(status(page)).toHaveAttribute('data-status', 'finished');
 }
 
-test('settings are checked, compared with their fix, and explained in either language @rest', async ({
+test('settings are checked, compared with their fix, and explained in either language', async ({
   simulator,
   page,
 }) => {
@@ -91,10 +91,7 @@ test('settings are checked, compared with their fix, and explained in either lan
   });
 });
 
-test('a link keeps ephemeral storage through a change of settings @rest', async ({
-  simulator,
-  page,
-}) => {
+test('a link keeps ephemeral storage through a change of settings', async ({ simulator, page }) => {
   await simulator.open('#/check?replicas=1&acks=0&storage=ephemeral');
   const crash = page.locator('[data-row="one-crash"]');
   await expect(crash).toContainText('That also requires persistent storage.');

@@ -3,9 +3,7 @@ import { expect, test } from './simulator-page';
 
 const LESSON = '#/kafka/slow-follower';
 
-test('a lesson plays before the fonts and what investigates have loaded @rest', async ({
-  page,
-}) => {
+test('a lesson plays before the fonts and what investigates have loaded', async ({ page }) => {
   const held: string[] = [];
   await page.route(/\.woff2$|\/(InspectorPanel|DialogHost|investigate)-/, (route) => {
     held.push(route.request().url());

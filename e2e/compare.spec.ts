@@ -42,7 +42,7 @@ test('a comparison is recorded with its difference in the captions', async ({
   );
 });
 
-test('two runs are compared, played and shown on a phone @rest', async ({ simulator, page }) => {
+test('two runs are compared, played and shown on a phone', async ({ simulator, page }) => {
   await test.step('two Kafka versions open at their first difference and step together', async () => {
     const { sides, sentences, caption, marks } = partsOf(page);
     await simulator.open('#/kips');

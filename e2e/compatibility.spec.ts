@@ -108,7 +108,7 @@ test('the runs, progress and playlist that 6bab38c stored open', async ({ simula
 });
 
 for (const release of RELEASES_WITH_INCIDENT) {
-  test(`the runs, lesson, progress and playlist that ${release.commit} stored open${release !== RELEASE_0_2 ? ' @rest' : ''}`, async ({
+  test(`the runs, lesson, progress and playlist that ${release.commit} stored open`, async ({
     simulator,
     page,
   }) => {
@@ -128,7 +128,7 @@ for (const release of RELEASES_WITH_INCIDENT) {
   });
 }
 
-test('the slides, first answers, pins and preferences that a3a0c9c4 stored are kept @rest', async ({
+test('the slides, first answers, pins and preferences that a3a0c9c4 stored are kept', async ({
   simulator,
   page,
 }) => {
@@ -164,7 +164,7 @@ test('the incident link of a3a0c9c4 opens with its cluster and episodes', async 
   await expect(page.getByTestId('episodes').locator('> li')).toContainText([...shows]);
 });
 
-test('the links of c38ea4c4 open in an empty browser @rest', async ({ simulator, page }) => {
+test('the links of c38ea4c4 open in an empty browser', async ({ simulator, page }) => {
   const { lesson, playlist, incident } = RELEASE_0_2.expected;
   const failure = page.getByTestId('failure');
   await simulator.open(RELEASE_0_2.link('playlist'));
@@ -183,7 +183,7 @@ test('the links of c38ea4c4 open in an empty browser @rest', async ({ simulator,
   await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(incident.frames - 1));
 });
 
-test('the preferences that the release stored apply @rest', async ({ simulator, page }) => {
+test('the preferences that the release stored apply', async ({ simulator, page }) => {
   await page.evaluate((items) => Object.assign(localStorage, items), {
     'isrscope.theme': 'dark',
     'isrscope.language': 'zh',
@@ -209,7 +209,7 @@ test('the preferences that the release stored apply @rest', async ({ simulator, 
   await expect(page.getByRole('spinbutton')).toHaveValue('17');
 });
 
-test('an embed sends its host the documented messages @rest', async ({ page, baseURL }) => {
+test('an embed sends its host the documented messages', async ({ page, baseURL }) => {
   const frame = expect.any(Number);
   const text = expect.stringMatching(/\S/);
   const server = await hostServer();
@@ -238,10 +238,7 @@ test('an embed sends its host the documented messages @rest', async ({ page, bas
   await server.close();
 });
 
-test('an embedded drill sends its host the messages of 11978bbb @rest', async ({
-  page,
-  baseURL,
-}) => {
+test('an embedded drill sends its host the messages of 11978bbb', async ({ page, baseURL }) => {
   const server = await hostServer();
   server.html = hostHtml(
     iframeHtml(`${baseURL ?? ''}?embed=1&resize=1&origin=${server.origin}#/drills/paged-again/4`),
@@ -265,7 +262,7 @@ test.describe('11978bbb', () => {
   const { drill, incident, marks, playlist } = release.expected;
   const markedAt = (address: string) => defined(marks.find((each) => each.address === address)).ids;
 
-  test('its stored progress, slides and drills are kept @rest', async ({ simulator, page }) => {
+  test('its stored progress, slides and drills are kept', async ({ simulator, page }) => {
     await restore(simulator, release);
     await simulator.open('#/recap');
     const recap = page.getByTestId('recap');
@@ -302,7 +299,7 @@ test.describe('11978bbb', () => {
     await expect(page.getByTestId('failure')).toBeHidden();
   });
 
-  test('its incident link opens in an empty browser @rest', async ({ simulator, page }) => {
+  test('its incident link opens in an empty browser', async ({ simulator, page }) => {
     await simulator.open(release.link('incident'));
     await expect(page.getByTestId('episodes').locator('> li')).toContainText([...incident.shows]);
   });
@@ -312,7 +309,7 @@ for (const release of RELEASES_SINCE_0_4) {
   test.describe(release.commit, () => {
     const { homework } = release.expected;
 
-    test('its stored homework hands in the same work, and its draft is kept @rest', async ({
+    test('its stored homework hands in the same work, and its draft is kept', async ({
       simulator,
       page,
     }) => {
@@ -337,7 +334,7 @@ for (const release of RELEASES_SINCE_0_4) {
       await expect(page.getByTestId('failure')).toBeHidden();
     });
 
-    test('its links open in an empty browser @rest', async ({ page }) => {
+    test('its links open in an empty browser', async ({ page }) => {
       await page.goto(release.link('homework'));
       await expect(page.getByRole('heading', { name: /^Week [34], “ISR” 副本$/ })).toBeVisible();
       await page.goto(`${release.link('submission')}/${homework.replay.task}`);
@@ -347,7 +344,7 @@ for (const release of RELEASES_SINCE_0_4) {
       );
     });
 
-    test('the page saves the same grades for its class @rest', async ({ page }) => {
+    test('the page saves the same grades for its class', async ({ page }) => {
       await page.goto('#/grade');
       await page.getByLabel('Your students’ links').fill(release.text('class.csv'));
       await page.getByRole('button', { name: 'Grade', exact: true }).click();
@@ -363,7 +360,7 @@ test.describe('157aa006', () => {
   const release = RELEASE_0_5;
   const { answers, drill, lesson, marks, morePlaylists, playlist } = release.expected;
 
-  test('its stored runs, lesson and talks open @rest', async ({ simulator, page }) => {
+  test('its stored runs, lesson and talks open', async ({ simulator, page }) => {
     await restore(simulator, release);
     await simulator.open(`${lesson.address}/${lesson.captionFrame}`);
     await expect(simulator.title).toContainText(lesson.title);
@@ -378,10 +375,7 @@ test.describe('157aa006', () => {
     await expectRunsAndPlaylist(simulator, release);
   });
 
-  test('its stored progress, first answer and drills are kept @rest', async ({
-    simulator,
-    page,
-  }) => {
+  test('its stored progress, first answer and drills are kept', async ({ simulator, page }) => {
     const markedAt = (address: string) =>
       defined(marks.find((each) => each.address === address)).ids;
     await restore(simulator, release);
@@ -400,7 +394,7 @@ test.describe('157aa006', () => {
     await expect(page.getByTestId('failure')).toBeHidden();
   });
 
-  test('a choice on its decision slide plays its step @rest', async ({ simulator, page }) => {
+  test('a choice on its decision slide plays its step', async ({ simulator, page }) => {
     await simulator.open(release.link('playlist'));
     await page.getByRole('button', { name: 'Present', exact: true }).click();
     for (const text of playlist.decision.shows)
@@ -414,7 +408,7 @@ test.describe('702117fb', () => {
   const release = RELEASE_0_6;
   const { answers, morePlaylists, playlist } = release.expected;
 
-  test('its sandbox continues, and its talks and first answers are kept @rest', async ({
+  test('its sandbox continues, and its talks and first answers are kept', async ({
     simulator,
     page,
   }) => {
@@ -432,7 +426,7 @@ test.describe('702117fb', () => {
   });
 });
 
-test('the first answers, the pins and the incident of e2dd904c are kept @rest', async ({
+test('the first answers, the pins and the incident of e2dd904c are kept', async ({
   simulator,
   page,
 }) => {
@@ -448,7 +442,7 @@ test('the first answers, the pins and the incident of e2dd904c are kept @rest', 
 });
 
 for (const release of [RELEASE_0_6, RELEASE_0_7]) {
-  test(`the stored homework of ${release.commit} hands in the same work, which replays @rest`, async ({
+  test(`the stored homework of ${release.commit} hands in the same work, which replays`, async ({
     simulator,
     page,
   }) => {

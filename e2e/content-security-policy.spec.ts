@@ -48,7 +48,7 @@ test('no component takes a custom property, which Svelte wraps in an inline styl
   expect(bad).toEqual([]);
 });
 
-test('inline script, inline style, eval and other origins are blocked @rest', async ({ page }) => {
+test('inline script, inline style, eval and other origins are blocked', async ({ page }) => {
   // The browser logs violations as console errors, so this test does not use the `simulator` fixture.
   await page.goto('./');
   const directives = [

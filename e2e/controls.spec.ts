@@ -5,10 +5,7 @@ import { expect, test } from './simulator-page';
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
 
-test('each control takes one click, and a slip is one Undo away @rest', async ({
-  simulator,
-  page,
-}) => {
+test('each control takes one click, and a slip is one Undo away', async ({ simulator, page }) => {
   await simulator.open('#/sandbox');
   await button(page, 'Crash broker 2').click();
   await expect(simulator.drawn('head 2')).toContainText('Crashed');
@@ -23,7 +20,7 @@ test('each control takes one click, and a slip is one Undo away @rest', async ({
   await expect(page.getByRole('group', { name: 'the rate of writes' })).toHaveText('only Send');
 });
 
-test('a wire is disconnected and restored by a click or a key, and has its menu @rest', async ({
+test('a wire is disconnected and restored by a click or a key, and has its menu', async ({
   simulator,
   page,
 }) => {
@@ -123,7 +120,7 @@ async function openMiniKafka(page: Page): Promise<void> {
   await expect(button(page, 'refresh_isr()')).toBeVisible();
 }
 
-test('MiniKafka’s calls are in the side column, and below a presented stage @rest', async ({
+test('MiniKafka’s calls are in the side column, and below a presented stage', async ({
   simulator,
   page,
 }) => {
@@ -148,7 +145,7 @@ test('MiniKafka’s calls are in the side column, and below a presented stage @r
   await expect(page.getByTestId('producer')).toHaveAccessibleName(/acknowledged/i);
 });
 
-test('on a short phone, MiniKafka’s calls leave room for the story, and Show me finds them @rest', async ({
+test('on a short phone, MiniKafka’s calls leave room for the story, and Show me finds them', async ({
   simulator,
   page,
 }) => {
@@ -171,7 +168,7 @@ test('on a short phone, MiniKafka’s calls leave room for the story, and Show m
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a tap shows a thing’s controls, each large enough for a finger @rest', async ({
+  test('a tap shows a thing’s controls, each large enough for a finger', async ({
     simulator,
     page,
     browserName,

@@ -61,7 +61,7 @@ const matches = (text: string, pattern: RegExp) =>
   [...text.matchAll(pattern)].map(([, one]) => one);
 const textsIn = (xml: string) => matches(xml, /<a:t>([^<]*)/g);
 
-test('a talk becomes slides with titles, notes, and a clip that starts by itself @rest', async ({
+test('a talk becomes slides with titles, notes, and a clip that starts by itself', async ({
   simulator,
   page,
 }) => {
@@ -114,7 +114,7 @@ test('a talk becomes slides with titles, notes, and a clip that starts by itself
   expect(Object.keys(parts)).toEqual(expect.arrayContaining(listed));
 });
 
-test('a document’s tables, lists and replay become text that can be edited @rest', async ({
+test('a document’s tables, lists and replay become text that can be edited', async ({
   simulator,
   page,
 }) => {
@@ -148,7 +148,7 @@ test('a document’s tables, lists and replay become text that can be edited @re
   for (const xml of slides) expect(xml).not.toMatch(/<\/a:r><a:pPr/);
 });
 
-test('the dialog says what an HTML file leaves out @rest', async ({ simulator }) => {
+test('the dialog says what an HTML file leaves out', async ({ simulator }) => {
   const dialog = await openDialog(simulator, 'HTML file');
   await expect(dialog).toContainText('The link on “Try it” is left out');
   await simulator.open('#/playlists/talk-30');
@@ -157,7 +157,7 @@ test('the dialog says what an HTML file leaves out @rest', async ({ simulator })
   await expect(dialog).not.toContainText('The link on');
 });
 
-test('the print dialog gets a 16:9 page for each press, and nothing else @rest', async ({
+test('the print dialog gets a 16:9 page for each press, and nothing else', async ({
   simulator,
   page,
 }) => {

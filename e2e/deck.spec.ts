@@ -59,7 +59,7 @@ async function press(
   ).toHaveText(words);
 }
 
-test('a clicker passes through the scenes of a reveal.js deck, forwards and backwards @rest', async ({
+test('a clicker passes through the scenes of a reveal.js deck, forwards and backwards', async ({
   page,
   baseURL,
 }) => {
@@ -86,10 +86,7 @@ test('a clicker passes through the scenes of a reveal.js deck, forwards and back
   await press(page, 'PageUp', 'title');
 });
 
-test('after a click in a scene, the clicker still leaves its slide @rest', async ({
-  page,
-  baseURL,
-}) => {
+test('after a click in a scene, the clicker still leaves its slide', async ({ page, baseURL }) => {
   await openDeck(page, baseURL);
   await press(page, 'PageDown', 'asks', /unavailable/);
   await page.locator('#asks iframe').click();
@@ -111,7 +108,7 @@ test('after a click in a scene, the clicker still leaves its slide @rest', async
   });
 });
 
-test('a host that is not named can press the clicker, and learns only of the ends @rest', async ({
+test('a host that is not named can press the clicker, and learns only of the ends', async ({
   page,
   baseURL,
 }) => {

@@ -2,7 +2,7 @@ import { violations, violationsInBothThemes } from './axe';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
 import { expect, test } from './simulator-page';
 
-test('a drill fits a laptop and a phone, and is accessible @rest', async ({ page }) => {
+test('a drill fits a laptop and a phone, and is accessible', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('#/drills/paged-again');
   await page.getByRole('button', { name: 'Describe topics' }).click();

@@ -37,7 +37,7 @@ async function expectIgnored(host: HostPage): Promise<void> {
   await expect(host.frame.getByRole('slider')).toHaveAttribute('aria-valuenow', '13');
 }
 
-test('a cross-origin host controls the embed with messages and receives its position @rest', async ({
+test('a cross-origin host controls the embed with messages and receives its position', async ({
   page,
   baseURL,
 }) => {

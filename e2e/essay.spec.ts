@@ -17,7 +17,7 @@ async function liveFigure(page: Page, name: string) {
   return figure;
 }
 
-test('the reader chooses before being told, and can play and scrub a wrong answer @rest', async ({
+test('the reader chooses before being told, and can play and scrub a wrong answer', async ({
   page,
 }) => {
   await setAnimation(page, true);
@@ -56,7 +56,7 @@ test('the reader chooses before being told, and can play and scrub a wrong answe
   });
 });
 
-test('a changed choice replays the days, and the URL keeps the design @rest', async ({ page }) => {
+test('a changed choice replays the days, and the URL keeps the design', async ({ page }) => {
   await page.goto(ESSAY);
   const bench = await liveFigure(page, 'workbench');
   await expect(bench.getByTestId('score')).toHaveText('8 of 9 survived');
@@ -96,7 +96,7 @@ test('part one’s workbench has five decisions and six days, and leaves the oth
   await expect(page).toHaveURL(ESSAY + design);
 });
 
-test('part one’s workbench has the reader’s choices, and Kafka’s for the rest @rest', async ({
+test('part one’s workbench has the reader’s choices, and Kafka’s for the rest', async ({
   page,
 }) => {
   await page.goto(ESSAY);
@@ -113,7 +113,7 @@ test('part one’s workbench has the reader’s choices, and Kafka’s for the r
   await expect.poll(chosen).toEqual(['3', 'all', 'stored', '1', 'clean']);
 });
 
-test('the language link keeps the design, and sets the application’s language @rest', async ({
+test('the language link keeps the design, and sets the application’s language', async ({
   page,
 }) => {
   await page.goto('./zh/learn/invent/');
@@ -165,7 +165,7 @@ test('the outline leads to both parts, and small print opens with the keyboard',
   await expect(command).toBeVisible();
 });
 
-test('the text and the figures’ stills need at most 70 kB, and early clicks count @rest', async ({
+test('the text and the figures’ stills need at most 70 kB, and early clicks count', async ({
   page,
 }) => {
   const loaded: string[] = [];
@@ -310,7 +310,7 @@ test('a figure that cannot load says so, and gives its answers', async ({ page }
   await expect(page.locator('#figure-saved dd:visible')).toHaveCount(2);
 });
 
-test('without JavaScript, every figure gives all of its answers @rest', async ({
+test('without JavaScript, every figure gives all of its answers', async ({
   browser,
   browserName,
 }) => {

@@ -3,10 +3,7 @@ import { boxOf } from './box-of';
 import { openMenuOf } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
-test('a fault follows the pointer, and the run follows the fault @rest', async ({
-  simulator,
-  page,
-}) => {
+test('a fault follows the pointer, and the run follows the fault', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox');
   await simulator.press('5');

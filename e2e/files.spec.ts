@@ -17,7 +17,7 @@ async function drag(page: Page, type: string, name: string, content: Buffer) {
   );
 }
 
-test('any kind of file opens by drop, paste and either picker @rest', async ({ simulator }) => {
+test('any kind of file opens by drop, paste and either picker', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open('#/kafka/slow-follower');
   const run = Buffer.from(`\ufeff${TYPED_RUN}`, 'utf16le');

@@ -4,10 +4,10 @@ import { expect, test } from './simulator-page';
 const LESSON = '#/kafka/follower-leaves-the-isr';
 
 for (const [width, height, tag] of [
-  [1366, 650, ' @quick'],
+  [1366, 650, ''],
   [1024, 720, ''],
   [1920, 950, ''],
-  [390, 664, ' @rest'],
+  [390, 664, ''],
   [844, 390, ''],
 ] as const)
   test(`at ${width}x${height} the stage keeps its place through a whole lesson${tag}`, async ({
@@ -37,7 +37,7 @@ for (const [width, height, tag] of [
     expect(await boxOf(simulator.stage)).toEqual(place);
   });
 
-test('a step that plays shows only its name, and a line of the story leads back to its step @quick', async ({
+test('a step that plays shows only its name, and a line of the story leads back to its step', async ({
   simulator,
   page,
 }) => {
@@ -58,7 +58,7 @@ test('a step that plays shows only its name, and a line of the story leads back 
   await expect(simulator.caption).toBeFocused();
 });
 
-test('the sandbox opens with at most 22 controls outside the stage @rest', async ({
+test('the sandbox opens with at most 22 controls outside the stage', async ({
   simulator,
   page,
 }) => {

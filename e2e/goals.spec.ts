@@ -1,7 +1,7 @@
 import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 
-test('a goal gives a hint, is shown control by control, replays its step and is kept @rest', async ({
+test('a goal gives a hint, is shown control by control, replays its step and is kept', async ({
   simulator,
   page,
 }) => {
@@ -39,7 +39,7 @@ test('a goal gives a hint, is shown control by control, replays its step and is 
   await expect(button(/^Goal \d of 8/)).toHaveAttribute('title', /[3-8] of 8 met/);
 });
 
-test('each tip appears once, at a stop @rest', async ({ simulator, page }) => {
+test('each tip appears once, at a stop', async ({ simulator, page }) => {
   const callout = page.getByTestId('callout');
   const stepBack = () => simulator.stepButton('Back').click();
   await simulator.open('#/sandbox');

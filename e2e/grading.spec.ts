@@ -4,9 +4,7 @@ import { goBack } from './history';
 import { savedFile } from './saved-file';
 import { expect, test } from './simulator-page';
 
-test('a teacher grades files, opens a submission and comes back to the table @rest', async ({
-  page,
-}) => {
+test('a teacher grades files, opens a submission and comes back to the table', async ({ page }) => {
   await page.goto('#/grade');
   const chooser = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Choose files' }).click();

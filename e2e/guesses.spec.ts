@@ -3,7 +3,7 @@ import { violationsInBothThemes } from './axe';
 import { boxOf } from './box-of';
 import { expect, test } from './simulator-page';
 
-test('the high watermark is dragged to a guess, which stays beside the answer @rest', async ({
+test('the high watermark is dragged to a guess, which stays beside the answer', async ({
   simulator,
   page,
 }) => {
@@ -21,7 +21,7 @@ test('the high watermark is dragged to a guess, which stays beside the answer @r
   expect(await violationsInBothThemes(page)).toEqual([]);
 });
 
-test('a guess is readable while brokers are marked, and Next submits it @rest', async ({
+test('a guess is readable while brokers are marked, and Next submits it', async ({
   simulator,
   page,
 }) => {
@@ -41,7 +41,7 @@ test('a guess is readable while brokers are marked, and Next submits it @rest', 
   expect(await violationsInBothThemes(page)).toEqual([]);
 });
 
-test('an article answers a guess, hides its Try it’s rule, and prints everything @rest', async ({
+test('an article answers a guess, hides its Try it’s rule, and prints everything', async ({
   page,
   browserName,
 }) => {
@@ -145,7 +145,7 @@ for (const [width, height] of [
       expect(page.url()).toContain(`#/kafka/${id}/`);
     });
 
-test('a phone shows the end of a caption with code or with the notice of a loss @rest', async ({
+test('a phone shows the end of a caption with code or with the notice of a loss', async ({
   simulator,
   page,
 }) => {
@@ -160,7 +160,7 @@ test('a phone shows the end of a caption with code or with the notice of a loss 
   }
 });
 
-test('a guess makes way for the error that answers it @rest', async ({ simulator, page }) => {
+test('a guess makes way for the error that answers it', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/minikafka/two-ways-acks-all-fails/4');
   await simulator.stepButton('Next').click();

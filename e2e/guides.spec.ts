@@ -8,7 +8,7 @@ import { expect, test } from './simulator-page';
 const articles = inGuides(/(?<=`)(?:learn|messages)\/[^`]*/g).filter((url) => !url.includes('/ID'));
 const embeds = inGuides(/\?embed=1[^\s"`]*#\/[^\s"`]+/g).filter((url) => !url.includes('/ID'));
 
-test('every article that the guides show opens at what its URL names @rest', async ({ page }) => {
+test('every article that the guides show opens at what its URL names', async ({ page }) => {
   expect(articles).toContain('learn/invent/#majority');
   for (const url of articles) {
     await page.goto('about:blank');
@@ -24,7 +24,7 @@ test('every article that the guides show opens at what its URL names @rest', asy
   }
 });
 
-test('every embed that the guides show opens without a problem @rest', async ({ page }) => {
+test('every embed that the guides show opens without a problem', async ({ page }) => {
   expect(embeds).not.toEqual([]);
   for (const url of embeds) {
     await page.goto(url.replaceAll('&amp;', '&'));
@@ -33,7 +33,7 @@ test('every embed that the guides show opens without a problem @rest', async ({ 
   }
 });
 
-test('npm start -- failover.md shows the guide’s lesson @rest', async ({ page }, info) => {
+test('npm start -- failover.md shows the guide’s lesson', async ({ page }, info) => {
   expect(inGuides(/npm start -- failover\.md/g)).toHaveLength(1);
   const path = info.outputPath('failover.md');
   writeFileSync(path, exampleIn('write-a-lesson', /````markdown\n(.*?)````/s));

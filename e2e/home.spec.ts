@@ -7,7 +7,7 @@ import { paste } from './paste';
 import { expectAtRest, watchScheduling } from './scheduling';
 import { expect, test } from './simulator-page';
 
-test('a newcomer starts the course, and is offered the same step on the next visit @rest', async ({
+test('a newcomer starts the course, and is offered the same step on the next visit', async ({
   simulator,
   page,
 }) => {
@@ -56,7 +56,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await expect(page.getByTestId('course').getByRole('img', { name: 'Started' })).toHaveCount(1);
 });
 
-test('a click before the application has loaded also plays the lesson @rest', async ({
+test('a click before the application has loaded also plays the lesson', async ({
   simulator,
   page,
 }) => {
@@ -142,7 +142,7 @@ test('a visitor loses an order and then saves it, with one key', async ({ simula
   await expectAtRest(page);
 });
 
-test('the first screen has the whole experiment @rest', async ({ simulator, page }) => {
+test('the first screen has the whole experiment', async ({ simulator, page }) => {
   await simulator.open('');
   await expect(page.getByTestId('loop').first().locator('svg.stage')).toBeAttached();
   for (const size of [
@@ -164,7 +164,7 @@ test('the first screen has the whole experiment @rest', async ({ simulator, page
   }
 });
 
-test('each of the four loops can be scrubbed to its outcome, and leads to its lesson @rest', async ({
+test('each of the four loops can be scrubbed to its outcome, and leads to its lesson', async ({
   simulator,
   page,
 }) => {
@@ -192,7 +192,7 @@ test('each of the four loops can be scrubbed to its outcome, and leads to its le
   await expect(page.getByTestId('resume')).toHaveCount(0);
 });
 
-test('a loop plays again and again while it is in view, until it is paused @rest', async ({
+test('a loop plays again and again while it is in view, until it is paused', async ({
   simulator,
   page,
 }) => {

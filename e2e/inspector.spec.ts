@@ -3,7 +3,7 @@ import { expect, test } from './simulator-page';
 
 const INSPECTOR = { within: '[data-testid="inspector"]' };
 
-test('axe finds nothing in Why and Metrics, and no part is wider than the column @rest', async ({
+test('axe finds nothing in Why and Metrics, and no part is wider than the column', async ({
   simulator,
   page,
 }) => {
@@ -21,7 +21,7 @@ test('axe finds nothing in Why and Metrics, and no part is wider than the column
   }
 });
 
-test('the keyboard unfolds a part, which stays open behind another tab @rest', async ({
+test('the keyboard unfolds a part, which stays open behind another tab', async ({
   simulator,
   page,
 }) => {

@@ -40,7 +40,7 @@ test('the language is chosen by the menu, a reference page or the URL', async ({
   });
 });
 
-test('the switch keeps the keyboard’s focus @rest', async ({ simulator, page }) => {
+test('the switch keeps the keyboard’s focus', async ({ simulator, page }) => {
   await simulator.open();
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('button', { name: /中文/ }).press('Enter');

@@ -38,7 +38,7 @@ for (const width of [1366, 320]) {
   }
 }
 
-test('the legend lists only what is on the stage @rest', async ({ simulator, page }) => {
+test('the legend lists only what is on the stage', async ({ simulator, page }) => {
   const legend = page.getByRole('dialog', { name: 'Legend' });
   const marks = [
     'A request to or from the controller',
@@ -60,7 +60,7 @@ test('the legend lists only what is on the stage @rest', async ({ simulator, pag
   }
 });
 
-test('the legend does not call a link disconnected that works one way @rest', async ({
+test('the legend does not call a link disconnected that works one way', async ({
   simulator,
   page,
 }) => {

@@ -23,7 +23,7 @@ async function newLesson(simulator: SimulatorPage) {
   return editor;
 }
 
-test('the stage and the buttons write a lesson, which a student plays @rest', async ({
+test('the stage and the buttons write a lesson, which a student plays', async ({
   simulator,
   page,
   browser,
@@ -103,7 +103,7 @@ test('the stage and the buttons write a lesson, which a student plays @rest', as
   await student.page.close();
 });
 
-test('a write is lost with the mouse alone, and its question shows what the producer knows @rest', async ({
+test('a write is lost with the mouse alone, and its question shows what the producer knows', async ({
   simulator,
   page,
 }) => {
@@ -138,7 +138,7 @@ test('a write is lost with the mouse alone, and its question shows what the prod
   await expect(simulator.stage).not.toContainText('lost');
 });
 
-test('keys reach the text at any moment after a button, and from the stage @rest', async ({
+test('keys reach the text at any moment after a button, and from the stage', async ({
   simulator,
   page,
 }) => {
@@ -159,7 +159,7 @@ test('keys reach the text at any moment after a button, and from the stage @rest
   expect(await editor.source()).toMatch(/probably\.Sub\s+## Heading \{\.slide\}\nBelow/);
 });
 
-test('the cursor and the playhead follow each other, and a mistake keeps the run @rest', async ({
+test('the cursor and the playhead follow each other, and a mistake keeps the run', async ({
   simulator,
   page,
 }) => {
@@ -312,7 +312,7 @@ test('a sandbox run becomes a lesson that is shared, presented, embedded and rec
   );
 });
 
-test('a photo is made upright and small and loses its EXIF block, and a bad file is refused @rest', async ({
+test('a photo is made upright and small and loses its EXIF block, and a bad file is refused', async ({
   simulator,
   page,
 }) => {
@@ -353,7 +353,7 @@ test('a photo is made upright and small and loses its EXIF block, and a bad file
   expect(stored.map((data) => bytesOf(data).includes('Exif'))).toEqual([false, false]);
 });
 
-test('a text that the browser cannot store is offered as a file, and the page asks before it is left @rest', async ({
+test('a text that the browser cannot store is offered as a file, and the page asks before it is left', async ({
   simulator,
   page,
   browserName,
@@ -379,7 +379,7 @@ test('a text that the browser cannot store is offered as a file, and the page as
   expect(await mayLeave()).toBe(false);
 });
 
-test('Share and Export lead to an error instead of sending an older version @rest', async ({
+test('Share and Export lead to an error instead of sending an older version', async ({
   simulator,
   page,
 }) => {
@@ -406,7 +406,7 @@ test('Share and Export lead to an error instead of sending an older version @res
   expect(text).not.toContain('Acme');
 });
 
-test('an input method composes into a note and below a block, and a takeaway is added once @rest', async ({
+test('an input method composes into a note and below a block, and a takeaway is added once', async ({
   simulator,
   page,
   browserName,
@@ -435,7 +435,7 @@ test('an input method composes into a note and below a block, and a takeaway is 
   expect(source.match(/Takeaway/g)).toHaveLength(1);
 });
 
-test('each tab keeps its own editor, which stores a lesson again that the other has deleted @rest', async ({
+test('each tab keeps its own editor, which stores a lesson again that the other has deleted', async ({
   simulator,
   page,
 }) => {

@@ -110,10 +110,7 @@ test('a MiniKafka lesson ends on its takeaway, and then gets a challenge', async
   await expect(page.getByTestId('conclusion')).toContainText('Solved');
 });
 
-test('dragging the playhead through a lesson does not finish it @rest', async ({
-  page,
-  simulator,
-}) => {
+test('dragging the playhead through a lesson does not finish it', async ({ page, simulator }) => {
   await simulator.open('#/kafka/how-a-record-is-committed/0');
   const { x, y, width, height } = await boxOf(simulator.timeline);
   await page.mouse.move(x + 1, y + height / 2);

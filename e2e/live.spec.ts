@@ -23,7 +23,7 @@ async function goLive(simulator: SimulatorPage): Promise<void> {
   await expect(page.getByTestId('pace')).toHaveText(/live$/);
 }
 
-test('two clicks crash the leader of a live cluster, and the failover survives a reload @rest', async ({
+test('two clicks crash the leader of a live cluster, and the failover survives a reload', async ({
   simulator,
   page,
 }) => {

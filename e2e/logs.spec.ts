@@ -15,7 +15,7 @@ async function read(page: Page, text: string) {
   await page.getByRole('button', { name: 'Read', exact: true }).click();
 }
 
-test('a pasted incident is explained step by step, on a desktop and on a phone @rest', async ({
+test('a pasted incident is explained step by step, on a desktop and on a phone', async ({
   simulator,
   page,
 }) => {

@@ -24,7 +24,7 @@ function caches(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => globalThis.caches.keys());
 }
 
-test('after the first visit, every feature works offline under any path @rest', async ({
+test('after the first visit, every feature works offline under any path', async ({
   page,
   context,
 }) => {

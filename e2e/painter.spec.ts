@@ -15,9 +15,9 @@ test.use({ trace: 'off' });
 const SCREENSHOTS = process.env['FULL'] ? 60 : 8;
 
 const VIDEOS: [name: string, subject: [id: string, tryAt?: string], args: string[]][] = [
-  ['the four animations @rest', ['replication-in-one-minute'], []],
-  ['a comparison in the dark @rest', ['#/kips/lost-record'], ['--theme', 'dark']],
-  ['a Try it @rest', ['leader-failover', 'try'], []],
+  ['the four animations', ['replication-in-one-minute'], []],
+  ['a comparison in the dark', ['#/kips/lost-record'], ['--theme', 'dark']],
+  ['a Try it', ['leader-failover', 'try'], []],
   ['questions in Chinese', ['log-truncation'], ['--lang', 'zh', '--size', '1920x1080']],
   ['a vertical lesson', ['shrink-recover-fence'], ['--vertical']],
   ['a vertical Try it', ['leader-failover', 'try'], ['--vertical']],

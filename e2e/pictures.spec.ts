@@ -7,7 +7,7 @@ import { openHandout } from './open-handout';
 import { INSECURE_HOST } from './insecure-host';
 import { expect, SimulatorPage, test } from './simulator-page';
 
-test('a frame is downloaded and copied as PNG @rest', async ({ simulator, page, browserName }) => {
+test('a frame is downloaded and copied as PNG', async ({ simulator, page, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright sees neither its downloads nor its clipboard.');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await simulator.open('#/kafka/dead-follower/20');
@@ -29,7 +29,7 @@ test('a frame is downloaded and copied as PNG @rest', async ({ simulator, page, 
   expect(types).toEqual(['image/png']);
 });
 
-test('a comparison becomes a picture of both runs @rest', async ({ simulator, page }) => {
+test('a comparison becomes a picture of both runs', async ({ simulator, page }) => {
   await simulator.open('#/compare/acks-0~acks=all');
   await page.getByRole('button', { name: 'Export' }).click();
   await page.getByRole('radio', { name: 'Picture' }).check();

@@ -29,7 +29,7 @@ const ITEMS = [
   })),
 ];
 
-test('the audience view and the presenter window follow a playlist across scenarios @rest', async ({
+test('the audience view and the presenter window follow a playlist across scenarios', async ({
   simulator,
 }) => {
   const { page } = simulator;
@@ -124,7 +124,7 @@ test('a playlist and the list are accessible', async ({ simulator, page }) => {
   }
 });
 
-test('a talk stays if the browser cannot store its document, and moves once it can @rest', async ({
+test('a talk stays if the browser cannot store its document, and moves once it can', async ({
   simulator,
   page,
 }) => {

@@ -51,7 +51,7 @@ function projectWithPseudoLanguage() {
   return root;
 }
 
-test('a language is its folder and one line @rest', async ({ page }) => {
+test('a language is its folder and one line', async ({ page }) => {
   const root = projectWithPseudoLanguage();
   const node = async (...args: string[]) =>
     (await promisify(execFile)(process.execPath, args, { cwd: root })).stdout;

@@ -76,9 +76,7 @@ async function lumaOf(page: Page, file: Buffer, frames: readonly number[]) {
 }
 
 for (const format of ['webm', 'mp4'])
-  test(`${format} is BT.709 in limited range, in its tags and in its pixels @rest`, async ({
-    page,
-  }) => {
+  test(`${format} is BT.709 in limited range, in its tags and in its pixels`, async ({ page }) => {
     const args = ['leader-failover', '--size', '320x180', '--seconds', '1', '--fps', '2'];
     expectSuccess(await record(folder, [...args, '--format', format]));
     const file = readFileSync(join(folder, `leader-failover.${format}`));
@@ -96,7 +94,7 @@ for (const format of ['webm', 'mp4'])
     expect(Math.abs((planes[0]?.[0] ?? 0) - corner)).toBeLessThan(3);
   });
 
-test('an MP4 with sound has AAC, and begins with its index @rest', async () => {
+test('an MP4 with sound has AAC, and begins with its index', async () => {
   const voice = join(folder, 'voice.mjs');
   writeFileSync(voice, VOICE);
   const args = ['leader-failover', '--size', '320x180', '--seconds', '2', '--fps', '2'];
@@ -114,7 +112,7 @@ test('an MP4 with sound has AAC, and begins with its index @rest', async () => {
   expect(await audio?.computeDuration()).toBeCloseTo(2, 1);
 });
 
-test('a key frame does not blur a still of 640x360 @rest', async ({ page }) => {
+test('a key frame does not blur a still of 640x360', async ({ page }) => {
   test.skip(!isReferenceBrowser(), 'other browsers have other H.264 encoders');
   const args = ['log-truncation', '--size', '640x360', '--seconds', '6', '--format', 'mp4'];
   expectSuccess(await record(folder, args));

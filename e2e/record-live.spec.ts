@@ -104,7 +104,7 @@ const EVERY_METHOD = `export default {
 };
 `;
 
-test('a script can use every released method of `tour`, and a failure names its step @rest', async () => {
+test('a script can use every released method of `tour`, and a failure names its step', async () => {
   const failing = scriptOf(
     'failing.mjs',
     actScript(`await tour.say('A caption.'); throw new Error('on purpose');`),

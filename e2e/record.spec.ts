@@ -44,7 +44,7 @@ test('two recordings of a scenario are identical, byte for byte', async () => {
   expect(videos[0]?.equals(videos[1] ?? Buffer.alloc(0))).toBe(true);
 });
 
-test('a talk is one video that plays, the same every time @rest', async ({ page }) => {
+test('a talk is one video that plays, the same every time', async ({ page }) => {
   const list = join(folder, 'talk.playlist.json');
   const items = ['log-truncation', 'leader-failover'].map((scenarioId) => ({
     modelId: 'kafka',
@@ -78,9 +78,7 @@ test('a talk is one video that plays, the same every time @rest', async ({ page 
   expect(await video.evaluate((one: HTMLVideoElement) => one.duration)).toBeCloseTo(60, 1);
 });
 
-test('a recorded video plays in the gallery, with captions and chapters @quick', async ({
-  page,
-}) => {
+test('a recorded video plays in the gallery, with captions and chapters', async ({ page }) => {
   expectSuccess(await record(OPENING));
   expect(readFileSync(join(folder, 'shrink-recover-fence.webm')).length).toBeGreaterThan(10_000);
   expect(readdirSync(folder).sort()).toEqual([
@@ -195,7 +193,7 @@ test('MP4 and GIF files are valid, and the GIF stores each distinct frame once',
   expect(readFileSync(join(folder, 'index.html'), 'utf8')).toMatch(/<video[^]*<img/);
 });
 
-test('a clip takes its steps by name, and can show the stage alone @rest', async () => {
+test('a clip takes its steps by name, and can show the stage alone', async () => {
   const clip = ['shrink-recover-fence', '--fps', '2', '--stage-alone', '--from', 'append'];
   const unknown = await record([...clip, '--to', 'shrunk']);
   expect(unknown.code).toBe(1);
@@ -206,7 +204,7 @@ test('a clip takes its steps by name, and can show the stage alone @rest', async
   expect(readFileSync(`${name}.chapters.vtt`, 'utf8').match(/-->/g)).toHaveLength(2);
 });
 
-test('an MP4 that falls back to VP9 says so @rest', async () => {
+test('an MP4 that falls back to VP9 says so', async () => {
   test.skip(!isReferenceBrowser(), 'other browsers may also encode H.264 in hardware');
   const browser = join(folder, 'without-h264');
   const script = `#!/bin/sh\nexec /usr/bin/chromium "$@" --disable-features=OpenH264SoftwareEncoder\n`;
@@ -269,7 +267,7 @@ test('a wrong name or option is explained', async () => {
   expect(size.text).toContain('width is 641; it has to be even');
 });
 
-test('the stage matches its reference screenshots @rest', async () => {
+test('the stage matches its reference screenshots', async () => {
   test.skip(!isReferenceBrowser(), 'the references are those of Debian’s Chromium');
   expectSuccess(await record(['--check']));
 });

@@ -14,7 +14,7 @@ async function presentTalk(simulator: SimulatorPage, id: string, from = /^Presen
   await simulator.idle();
 }
 
-test('after a rehearsal, both windows show what Present was pressed for @rest', async ({
+test('after a rehearsal, both windows show what Present was pressed for', async ({
   simulator,
   page,
 }) => {
@@ -36,7 +36,7 @@ test('after a rehearsal, both windows show what Present was pressed for @rest', 
   }
 });
 
-test('a question stays open through a clicker’s other buttons and every reload @rest', async ({
+test('a question stays open through a clicker’s other buttons and every reload', async ({
   simulator,
   page,
 }) => {

@@ -3,7 +3,7 @@ import { expect, test } from './simulator-page';
 
 const INSPECTOR = { within: '[data-testid="inspector"]' };
 
-test('a row of the fetch table leads to its frame, where the logs diverge @rest', async ({
+test('a row of the fetch table leads to its frame, where the logs diverge', async ({
   simulator,
   page,
 }) => {

@@ -8,7 +8,7 @@ async function boxOf(part: Locator): Promise<DOMRect> {
   return await part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
 }
 
-test('on a phone the stage, the menu and the branches fit @rest', async ({ simulator, page }) => {
+test('on a phone the stage, the menu and the branches fit', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
 
   await test.step('a phone keeps the bars, the lag ring and the controller', async () => {
@@ -109,7 +109,7 @@ for (const route of [...COURSE.map((id) => `kafka/${id}`), 'sandbox', 'sandbox/c
   });
 }
 
-test('on a phone a menu and its submenu cover no part of their broker @rest', async ({
+test('on a phone a menu and its submenu cover no part of their broker', async ({
   simulator,
   page,
 }) => {
@@ -163,7 +163,7 @@ test('a presentation’s toolbar is clear of the stage and the steps', async ({
   }
 });
 
-test('at every size, the stage is in view with its control, and Next is within five Tabs @rest', async ({
+test('at every size, the stage is in view with its control, and Next is within five Tabs', async ({
   simulator,
   page,
 }) => {

@@ -3,7 +3,7 @@ import { boxOf } from './box-of';
 import { menuItem } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
-test('an experiment ends with a debrief that leads to a comparison @rest', async ({
+test('an experiment ends with a debrief that leads to a comparison', async ({
   simulator,
   page,
 }) => {

@@ -4,7 +4,7 @@ import { savedFile } from './saved-file';
 import { expect, SimulatorPage, test } from './simulator-page';
 import { openStoredTalk } from './stored-talk';
 
-test('a second tab follows homework and talks @rest', async ({ page, context, browserName }) => {
+test('a second tab follows homework and talks', async ({ page, context, browserName }) => {
   const other = await context.newPage();
   for (const tab of [other, page]) await tab.goto(await homeworkHash());
   await doHomework(page);
@@ -50,7 +50,7 @@ test('a reload right after an edit keeps it', async ({ page }) => {
   }
 });
 
-test('all work moves to another browser as a file @rest', async ({ page, browser, baseURL }) => {
+test('all work moves to another browser as a file', async ({ page, browser, baseURL }) => {
   await page.goto(await homeworkHash());
   await doHomework(page);
   await page.getByRole('link', { name: 'Back to the homework' }).first().click();

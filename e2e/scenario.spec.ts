@@ -3,7 +3,7 @@ import { expect, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test('an animated run plays, steps and scrubs @quick', async ({ simulator }) => {
+test('an animated run plays, steps and scrubs', async ({ simulator }) => {
   await simulator.enableAnimation();
 
   await test.step('playing goes to the end by itself and can be paused', async () => {

@@ -37,7 +37,7 @@ for (const id of ['follower-leaves-the-isr', 'leader-failover', 'deposed-leader-
   });
 }
 
-test('a fetch in a Try it can be dragged @rest', async ({ simulator, page }) => {
+test('a fetch in a Try it can be dragged', async ({ simulator, page }) => {
   await simulator.open('#/kafka/follower-leaves-the-isr/try');
   const fetches = simulator.marks('fetch');
   const places = await dragAcross(page, 100, async () => {
@@ -53,7 +53,7 @@ async function openWait(simulator: SimulatorPage): Promise<DOMRect> {
   return await boxOf(simulator.page.getByRole('listitem', { name: 'The lag grows' }));
 }
 
-test('a figure is dragged through its own step, and an embed’s last line through its run @rest', async ({
+test('a figure is dragged through its own step, and an embed’s last line through its run', async ({
   simulator,
   page,
 }) => {
@@ -76,7 +76,7 @@ test('a figure is dragged through its own step, and an embed’s last line throu
   await expect(page.getByTestId('step-counter')).toHaveText(/^([6-9]|1\d) of 12$/);
 });
 
-test('a finger drags a lesson and leaves it within a wait, without a request for frames @rest', async ({
+test('a finger drags a lesson and leaves it within a wait, without a request for frames', async ({
   simulator,
   page,
   browserName,

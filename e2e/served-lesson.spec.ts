@@ -18,7 +18,7 @@ function lesson(caption: string, firstStep = ''): string {
   return `Three brokers are in sync.\n\n${firstStep}${commit}${step('Crash', 'crash 3', 'Broker 3 crashes.')}`;
 }
 
-test('a served lesson follows each save at the same step, and outlasts a mistake @rest', async ({
+test('a served lesson follows each save at the same step, and outlasts a mistake', async ({
   simulator,
   page,
 }, info) => {

@@ -22,7 +22,7 @@ test('a built-in scenario opens from the link to its article, and leads back to 
   await expect(page.locator('section:target')).toBeInViewport();
 });
 
-test('a sandbox run opens from its link in an empty profile, paused at the same moment @rest', async ({
+test('a sandbox run opens from its link in an empty profile, paused at the same moment', async ({
   simulator,
 }) => {
   const { page } = simulator;

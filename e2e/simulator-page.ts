@@ -271,10 +271,10 @@ export const test = base.extend<
     },
     { scope: 'worker' },
   ],
-  // These options cannot be changed in an open context. A retry gets a new one, so that its trace is complete.
-  isPageShared: async ({ browserName, serviceWorkers, hasTouch }, use, { retry }) => {
+  // These options cannot be changed in an open context. A traced test gets a new one, so that its trace is complete.
+  isPageShared: async ({ browserName, serviceWorkers, hasTouch, trace }, use) => {
     const isPlain = serviceWorkers === 'block' && !hasTouch;
-    await use(browserName === 'chromium' && isPlain && retry === 0 && SLOW_MS === 0);
+    await use(browserName === 'chromium' && isPlain && trace === 'off' && SLOW_MS === 0);
   },
   context: async (
     { context, browserName, isPageShared, sharedPage, viewport, colorScheme, reducedMotion },

@@ -83,7 +83,7 @@ function ownTalk(): ExportSubject {
 
 const slide = (page: Page) => page.getByTestId('slide');
 
-test('a saved talk is given with a clicker, a what-if and the presenter window @rest', async ({
+test('a saved talk is given with a clicker, a what-if and the presenter window', async ({
   simulator,
   page,
 }) => {
@@ -112,10 +112,7 @@ test('a saved talk is given with a clicker, a what-if and the presenter window @
   await expect(page.getByTestId('failure')).toHaveCount(0);
 });
 
-test('a saved lesson has its timeline, its Try it and the sandbox @rest', async ({
-  simulator,
-  page,
-}) => {
+test('a saved lesson has its timeline, its Try it and the sandbox', async ({ simulator, page }) => {
   await open(simulator, saved(await withSubject(template(), LESSON)));
   await expect(simulator.title).toContainText('A follower falls out of the ISR');
   await simulator.timeline.press('ArrowRight');
@@ -138,10 +135,7 @@ test('a saved lesson has its timeline, its Try it and the sandbox @rest', async 
   await expect(page.getByRole('status').filter({ hasText: /stor|sav/i })).toHaveCount(0);
 });
 
-test('a user’s talk keeps its texts, its picture and its lesson @rest', async ({
-  simulator,
-  page,
-}) => {
+test('a user’s talk keeps its texts, its picture and its lesson', async ({ simulator, page }) => {
   const url = saved(await withSubject(template(), ownTalk(), { withNotes: true }));
   await open(simulator, url);
   await expect(slide(page)).toContainText(HOSTILE);
@@ -164,7 +158,7 @@ test('a user’s talk keeps its texts, its picture and its lesson @rest', async 
   });
 });
 
-test('a document starts presenting, and a talk ends without its drill @rest', async ({
+test('a document starts presenting, and a talk ends without its drill', async ({
   simulator,
   page,
 }) => {
@@ -184,7 +178,7 @@ test('a document starts presenting, and a talk ends without its drill @rest', as
   await expect(slide(page)).toContainText('限流');
 });
 
-test('files open in their own language, and do not share their work @rest', async ({
+test('files open in their own language, and do not share their work', async ({
   simulator,
   page,
 }) => {
@@ -208,7 +202,7 @@ test('files open in their own language, and do not share their work @rest', asyn
   await expect(page.getByTestId('failure')).toBeVisible();
 });
 
-test('without storage, a talk is presented and says so @rest', async ({ simulator, page }) => {
+test('without storage, a talk is presented and says so', async ({ simulator, page }) => {
   await page.context().addInitScript(() => {
     for (const name of ['indexedDB', 'localStorage', 'sessionStorage', 'BroadcastChannel'])
       Object.defineProperty(window, name, {
@@ -230,7 +224,7 @@ test('without storage, a talk is presented and says so @rest', async ({ simulato
   );
 });
 
-test('no link in isrscope.html is dead @rest', async ({ simulator, page }) => {
+test('no link in isrscope.html is dead', async ({ simulator, page }) => {
   const url = saved(template());
   await open(simulator, url);
   // The scenarios and the parts of a page are many and alike, so the first of each page stands for them.
@@ -266,7 +260,7 @@ test('no link in isrscope.html is dead @rest', async ({ simulator, page }) => {
   expect(diverted).toBeGreaterThan(1);
 });
 
-test('a link to the rest of the site opens the site that the file was built with @rest', async ({
+test('a link to the rest of the site opens the site that the file was built with', async ({
   simulator,
   page,
 }) => {
@@ -285,7 +279,7 @@ test('a link to the rest of the site opens the site that the file was built with
   await expect(page).toHaveTitle('https://example.org/kafka/learn/invent/');
 });
 
-test('the file names its version, has its licences, and runs no other script @rest', async ({
+test('the file names its version, has its licences, and runs no other script', async ({
   simulator,
   page,
 }) => {
@@ -311,16 +305,14 @@ test('the file names its version, has its licences, and runs no other script @re
   simulator.problems.length = 0;
 });
 
-test('a damaged file says so @rest', async ({ page }) => {
+test('a damaged file says so', async ({ page }) => {
   await page.goto(saved(template().replace(/(data-part="page">.{99}).{400}/, '$1')));
   await expect(page.getByRole('alert')).toContainText('This file is damaged');
   await page.goto(saved(template().slice(0, 1_000_000), 'cut.html'));
   await expect(page.getByRole('alert')).toContainText('This file is damaged');
 });
 
-test('index.html in a folder leads to isrscope.html, which Teach also offers @rest', async ({
-  page,
-}) => {
+test('index.html in a folder leads to isrscope.html, which Teach also offers', async ({ page }) => {
   await page.goto(`${pathToFileURL(resolve('dist', 'index.html')).href}#/teach`);
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('needs a web server');

@@ -88,7 +88,7 @@ test('a slide at every limit fits the screen, and its QR code scans', async ({ s
   }
 });
 
-test('the last slide of a long talk scans in the dark theme, and leads to its drill @rest', async ({
+test('the last slide of a long talk scans in the dark theme, and leads to its drill', async ({
   page,
   baseURL,
 }) => {

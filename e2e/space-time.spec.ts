@@ -82,7 +82,7 @@ async function darkPart(page: SimulatorPage['page'], base64: string): Promise<nu
   }, base64);
 }
 
-test('the view moves the playhead and shares the selection @rest', async ({ simulator, page }) => {
+test('the view moves the playhead and shares the selection', async ({ simulator, page }) => {
   await test.step('a click and a drag move the one playhead, and pages turn with the keys', async () => {
     await openSpaceTime(simulator, 'kafka/leader-crash/12');
     const box = await diagram(simulator).boundingBox();

@@ -6,7 +6,7 @@ import { expect, test } from './simulator-page';
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
 
-test('the first wire is the stage’s first tab stop, right after the top bar @rest', async ({
+test('the first wire is the stage’s first tab stop, right after the top bar', async ({
   simulator,
   page,
 }) => {
@@ -20,7 +20,7 @@ test('the first wire is the stage’s first tab stop, right after the top bar @r
   await expect(button(page, 'More actions')).toBeFocused();
 });
 
-test('a link is cut by a click on the middle of its button, and restored by one on its wire @rest', async ({
+test('a link is cut by a click on the middle of its button, and restored by one on its wire', async ({
   simulator,
   page,
 }) => {
@@ -32,7 +32,7 @@ test('a link is cut by a click on the middle of its button, and restored by one 
   await expect(button(page, 'Disconnect broker 3 from broker 1')).toBeVisible();
 });
 
-test('the focus stays on a wire that is toggled, and on the stage when a sign vanishes @rest', async ({
+test('the focus stays on a wire that is toggled, and on the stage when a sign vanishes', async ({
   simulator,
   page,
 }) => {
@@ -59,7 +59,7 @@ test('the focus stays on a wire that is toggled, and on the stage when a sign va
   await expect(focused).toHaveCount(1);
 });
 
-test('the focus stays on the stage when its message is delivered @rest', async ({ simulator }) => {
+test('the focus stays on the stage when its message is delivered', async ({ simulator }) => {
   await simulator.open('#/kafka/slow-follower/38');
   const request = simulator.stage.getByRole('button', { name: /^AlterPartition request/ });
   await request.focus();
@@ -68,7 +68,7 @@ test('the focus stays on the stage when its message is delivered @rest', async (
   await expect(simulator.stage.locator('[role="button"]:focus')).toHaveCount(1);
 });
 
-test('the focus goes into an opened partition, and returns to its column @rest', async ({
+test('the focus goes into an opened partition, and returns to its column', async ({
   simulator,
   page,
 }) => {
@@ -91,7 +91,7 @@ test('the focus goes into an opened partition, and returns to its column @rest',
   await expect(back).toBeVisible();
 });
 
-test('a screen reader gets the rule’s values and the selection, and no drawn word twice @rest', async ({
+test('a screen reader gets the rule’s values and the selection, and no drawn word twice', async ({
   simulator,
 }) => {
   await simulator.open('#/kafka/slow-follower/38');
@@ -106,7 +106,7 @@ test('a screen reader gets the rule’s values and the selection, and no drawn w
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a tap beside a wire’s small sign disconnects that link @rest', async ({
+  test('a tap beside a wire’s small sign disconnects that link', async ({
     simulator,
     page,
     browserName,

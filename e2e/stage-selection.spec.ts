@@ -8,7 +8,7 @@ function mark(simulator: SimulatorPage, name: RegExp): Locator {
   return simulator.stage.getByRole('button', { name }).first();
 }
 
-test('arrow keys move through the messages and logs of the stage @rest', async ({ simulator }) => {
+test('arrow keys move through the messages and logs of the stage', async ({ simulator }) => {
   await test.step('messages that travel together can each be clicked, and Down goes to the next', async () => {
     await simulator.open('#/kafka/commit-takes-two-fetches/5');
     const messages = simulator.stage.getByTestId('fetch');

@@ -9,7 +9,7 @@ import { START } from './start-command';
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'It tests the server.');
 
-test('npm start serves an unchanged build, and ends on its URL @rest', async () => {
+test('npm start serves an unchanged build, and ends on its URL', async () => {
   const server = spawn(process.execPath, START, { env: { ...process.env, PORT: '0' } });
   let output = '';
   server.stdout.on('data', (data: Buffer) => (output += data.toString()));
@@ -24,7 +24,7 @@ test('npm start serves an unchanged build, and ends on its URL @rest', async () 
   }
 });
 
-test('after a change, npm start serves the page before its articles, and works offline @rest', async ({
+test('after a change, npm start serves the page before its articles, and works offline', async ({
   browser,
 }) => {
   // The site's URL is among what a build is made from.
@@ -64,7 +64,7 @@ test('after a change, npm start serves the page before its articles, and works o
   }
 });
 
-test('npm start says what to do about a port that it cannot use @rest', ({ baseURL }) => {
+test('npm start says what to do about a port that it cannot use', ({ baseURL }) => {
   const { port } = new URL(baseURL ?? '');
   const taken = /is already in use\. Stop the program[^]*your work separately for each port/;
   for (const [PORT, args, advice] of [

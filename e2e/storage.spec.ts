@@ -16,7 +16,7 @@ function startProfile(
   });
 }
 
-test('a run comes back after a reload, a closed tab and a crashed tab @quick', async ({
+test('a run comes back after a reload, a closed tab and a crashed tab', async ({
   simulator,
   context,
   browserName,

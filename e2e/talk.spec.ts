@@ -91,7 +91,7 @@ test('a whole talk has complete notes, a next picture, and nothing but its slide
   );
 });
 
-test('the audience decides, and either window scrubs and replays the consequence @quick', async ({
+test('the audience decides, and either window scrubs and replays the consequence', async ({
   simulator,
   page,
 }) => {
@@ -122,7 +122,7 @@ test('the audience decides, and either window scrubs and replays the consequence
   await expect(presenter.getByTestId('step-number')).toHaveText(/Step (\d+) of \1$/);
 });
 
-test('a Try it waits for a guess, has its cards, and leaves the arrow keys to the clicker @rest', async ({
+test('a Try it waits for a guess, has its cards, and leaves the arrow keys to the clicker', async ({
   simulator,
   page,
 }) => {

@@ -47,7 +47,7 @@ async function hitEveryChapter({ page, timeline }: SimulatorPage): Promise<void>
   }
 }
 
-test('a lesson’s timeline previews its steps, and keeps its height and its answers @rest', async ({
+test('a lesson’s timeline previews its steps, and keeps its height and its answers', async ({
   simulator,
   page,
 }) => {
@@ -90,7 +90,7 @@ test('a lesson’s timeline previews its steps, and keeps its height and its ans
   });
 });
 
-test('every step of a recovery can be hit, and a long run stays within reach @rest', async ({
+test('every step of a recovery can be hit, and a long run stays within reach', async ({
   simulator,
   page,
 }) => {
@@ -114,10 +114,7 @@ test('every step of a recovery can be hit, and a long run stays within reach @re
   await page.mouse.up();
 });
 
-test('a phone has a thin timeline, whose menu leads to the faults @rest', async ({
-  simulator,
-  page,
-}) => {
+test('a phone has a thin timeline, whose menu leads to the faults', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openCrashes(simulator, 1);
   expect((await boxOf(timelineOf(page))).height).toBeLessThan(60);

@@ -5,10 +5,7 @@ import { expect, test } from './simulator-page';
 
 const TRY_IT = '#/kafka/follower-leaves-the-isr/try';
 
-test('a Try it follows the keyboard, and a drag on its chart @rest', async ({
-  simulator,
-  page,
-}) => {
+test('a Try it follows the keyboard, and a drag on its chart', async ({ simulator, page }) => {
   await simulator.open(TRY_IT);
   const panel = page.getByTestId('try-it');
   await panel.getByRole('slider').press('ArrowRight');

@@ -233,7 +233,7 @@ test('a browser without an encoder says so, and makes a GIF of a comparison', as
   expect(gif).toEqual([640, 360]);
 });
 
-test('an invalid export is rejected, and a cancelled one leaves nothing behind @rest', async ({
+test('an invalid export is rejected, and a cancelled one leaves nothing behind', async ({
   simulator,
   page,
 }) => {
@@ -284,7 +284,7 @@ test('an invalid export is rejected, and a cancelled one leaves nothing behind @
   });
 });
 
-test('a GIF of the current step can show the stage alone @rest', async ({ simulator }) => {
+test('a GIF of the current step can show the stage alone', async ({ simulator }) => {
   const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/append');
   await dialog.getByRole('radio', { name: 'GIF' }).check();
   await expect(dialog.getByLabel('Last step')).toHaveValue('append');

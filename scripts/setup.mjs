@@ -1,15 +1,26 @@
 // Prepares a fresh checkout: checks Node and installs the packages. --browser adds a Chromium for the browser tests,
-// --firefox adds Firefox, --webkit WebKitGTK, and --speech espeak-ng and ffmpeg, which the full tests always get.
+// and --all-tests the other programs that .ci/run needs.
 // --if-missing keeps packages that the user installed, if they match the lock file.
 // Uses only Node's own modules, since it runs before anything is installed.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { findChromium, findFirefox, NO_CHROMIUM } from './browsers.mjs';
-import { findWebKit } from './webkit.mjs';
+import { findChromium, NO_CHROMIUM } from './browsers.mjs';
 
 const HEADLESS_SHELL = '/usr/bin/chromium-headless-shell';
+/** Debian's packages, each with a file that shows that it is installed. */
+const TEST_PROGRAMS = {
+  'firefox-esr': '/usr/bin/firefox-esr',
+  'webkit2gtk-driver': '/usr/bin/WebKitWebDriver',
+  xvfb: '/usr/bin/xvfb-run',
+  xauth: '/usr/bin/xauth',
+  'espeak-ng': '/usr/bin/espeak-ng',
+  ffmpeg: '/usr/bin/ffmpeg',
+  'libreoffice-impress': '/usr/bin/loimpress',
+  'poppler-utils': '/usr/bin/pdftotext',
+  'fonts-noto-cjk': '/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc',
+};
 const root = fileURLToPath(new URL('..', import.meta.url));
 const flags = process.argv.slice(2);
 
@@ -20,10 +31,7 @@ try {
     installHeadlessShell();
     installChromium();
   }
-  if (flags.includes('--firefox')) installFirefox();
-  if (flags.includes('--speech') || process.env.npm_lifecycle_event === 'pretest:full')
-    installSpeechTools();
-  if (flags.includes('--webkit')) installWebKit();
+  if (flags.includes('--all-tests')) installTestPrograms();
 } catch (error) {
   fail(error.message);
 }
@@ -82,20 +90,15 @@ function installChromium() {
   }
 }
 
-function installFirefox() {
-  if (findFirefox() === undefined && canUseApt()) aptInstall('firefox-esr');
-}
-
-function installWebKit() {
-  if (findWebKit() === undefined && canUseApt()) aptInstall('webkit2gtk-driver', 'xvfb', 'xauth');
-}
-
-/** The tests of videos with sound speak with espeak-ng, and examine the result with ffmpeg and ffprobe. */
-function installSpeechTools() {
-  const missing = ['espeak-ng', 'ffmpeg'].filter((name) => spawnSync(name, ['-h']).error);
-  if (missing.length === 0) return;
-  if (canUseApt()) aptInstall(...missing);
-  else say(`the tests of videos with sound fail until you install ${missing.join(' and ')}`);
+function installTestPrograms() {
+  const missing = () =>
+    Object.keys(TEST_PROGRAMS).filter((name) => !existsSync(TEST_PROGRAMS[name]));
+  if (missing().length > 0 && canUseApt()) aptInstall(...missing());
+  if (missing().length > 0)
+    fail(
+      `These of Debian's packages are missing: ${missing().join(', ')}.`,
+      'Install them, or run this as root on Debian. `npm test` works without them.',
+    );
 }
 
 /** As root on Debian. Not on Ubuntu: its chromium package is a snap, which does not work in a container. */

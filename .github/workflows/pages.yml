@@ -20,7 +20,7 @@ jobs:
     runs-on: ubuntu-latest
     # The reference screenshots are those of Debian's Chromium, which the tests install.
     container: node:26-bookworm
-    timeout-minutes: 75
+    timeout-minutes: 60
     permissions:
       contents: read
       # configure-pages asks for the site's URL.
@@ -29,10 +29,11 @@ jobs:
       - uses: actions/checkout@v7
       - id: pages
         uses: actions/configure-pages@v6
-      # The tests and the videos show Chinese.
-      - run: apt-get update && apt-get install -y --no-install-recommends fonts-noto-cjk
-      # This also builds dist and installs the browser.
+      # This also builds dist, and installs the browser and the Chinese fonts.
       - run: .ci/run
+        env:
+          # Firefox does not start as root in a home folder that belongs to another user.
+          HOME: /root
       # For canonical links, previews, the sitemap and the video's closing card. base_url has no trailing slash.
       - run: echo "SITE_URL=$BASE_URL/" >> "$GITHUB_ENV"
         env:

@@ -3,6 +3,7 @@ import { chmodSync, cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
+import { isBuilt } from '../../vite/build-stamp.ts';
 import { importTypeScript, contentPlugins } from '../typescript.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -13,7 +14,8 @@ export const WORKER_ENTRIES = { 'check-worker': 'src/tools/check/cli/check.worke
 export async function buildPackage() {
   const lib = join(root, 'lib');
   rmSync(lib, { recursive: true, force: true });
-  await buildPage(join(lib, 'page'));
+  if (isBuilt(root)) cpSync(join(root, 'dist'), join(lib, 'page'), { recursive: true });
+  else await buildPage(join(lib, 'page'));
   const { buildLibrary } = await importTypeScript('scripts/package/library.ts');
   await buildLibrary(root, join(lib, 'library'));
   await buildCommandLine(

@@ -2,7 +2,6 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   cpSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -49,43 +48,43 @@ function tarball() {
   return join(scratch, name ?? '');
 }
 
-/** A repository with the files of the working tree, so that uncommitted changes are tested too. */
-function gitUrl() {
-  const repository = join(scratch, 'repository');
-  const files = git(['ls-files', '-z', '--cached', '--others', '--exclude-standard'], root).split(
-    '\0',
-  );
-  for (const file of files.filter((name) => name !== '' && existsSync(join(root, name)))) {
-    cpSync(join(root, file), join(repository, file));
-  }
-  git(['init', '--quiet'], repository);
-  git(['add', '--all'], repository);
-  git(
-    [
-      '-c',
-      'user.name=test',
-      '-c',
-      'user.email=test@example.invalid',
-      'commit',
-      '--quiet',
-      '--no-gpg-sign',
-      '-m',
-      'Test',
-    ],
-    repository,
-  );
-  return `git+${pathToFileURL(repository).href}`;
+function install(folder: string, ...args: string[]) {
+  mkdirSync(folder);
+  npm(['install', '--no-audit', '--no-fund', '--prefer-offline', '--prefix', '.', ...args], folder);
 }
 
 afterAll(() => {
   rmSync(scratch, { recursive: true, force: true });
 });
 
-describe.each([
-  ['a tarball', tarball, []],
-  ['a git URL', gitUrl, ['--allow-git=root']],
-])('installed from %s', (_source, pack, options) => {
-  const folder = join(scratch, pack.name);
+// From a git URL, npm runs `prepare` and then installs a tarball. So a stand-in for the build is enough here.
+test('an install from a git URL builds the package', () => {
+  const repository = join(scratch, 'repository');
+  cpSync(join(root, 'scripts/prepare.mjs'), join(repository, 'scripts/prepare.mjs'));
+  cpSync(join(root, '.gitignore'), join(repository, '.gitignore'));
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as object;
+  writeFileSync(
+    join(repository, 'package.json'),
+    JSON.stringify({ ...manifest, devDependencies: {} }),
+  );
+  mkdirSync(join(repository, 'scripts/package'));
+  writeFileSync(
+    join(repository, 'scripts/package/build.mjs'),
+    `import { cpSync } from 'node:fs';
+    export const buildPackage = () => cpSync('package.json', 'lib/built');`,
+  );
+  const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.invalid'];
+  git(['init', '--quiet'], repository);
+  git(['add', '--all'], repository);
+  git([...author, 'commit', '--quiet', '--no-gpg-sign', '-m', 'Test'], repository);
+
+  const folder = join(scratch, 'from-git');
+  install(folder, '--allow-git=root', `git+${pathToFileURL(repository).href}`);
+  expect(readdirSync(join(folder, 'node_modules/isrscope/lib'))).toEqual(['built']);
+});
+
+describe('installed from a tarball', () => {
+  const folder = join(scratch, 'from-tarball');
   const installed = join(folder, 'node_modules/isrscope');
   const isrscope = (...args: string[]) =>
     spawnSync('npx', ['--no', '--loglevel=error', '--', 'isrscope', ...args], {
@@ -96,20 +95,7 @@ describe.each([
     });
 
   beforeAll(() => {
-    mkdirSync(folder);
-    npm(
-      [
-        'install',
-        '--no-audit',
-        '--no-fund',
-        '--prefer-offline',
-        '--prefix',
-        '.',
-        ...options,
-        pack(),
-      ],
-      folder,
-    );
+    install(folder, tarball());
     writeFileSync(join(folder, 'mine.json'), RUN);
     writeFileSync(join(folder, 'example.mjs'), example.code);
   });

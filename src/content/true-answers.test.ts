@@ -30,7 +30,7 @@ function saidIn(id: string, selection: Selection): string {
     .join('\n');
 }
 
-it('an election or a fencing that is announced comes at that very moment @full', () => {
+it('an election or a fencing that is announced comes at that very moment', () => {
   for (const scenario of scenarios.filter(({ modelId }) => modelId === 'kafka')) {
     const states = statesOf(scenario);
     for (const [frame, state] of states.entries()) {

@@ -307,7 +307,7 @@ describe('in every scenario', () => {
     expect(faults).toEqual([]);
   });
 
-  test('over all of them, that holds without the countdowns @full', async () => {
+  test('over all of them, that holds without the countdowns', async () => {
     const times = (await everyScenario()).map(({ frames }) => playingTimeOf(frames));
     const sum = (key: 'total' | 'moving'): number => times.reduce((ms, one) => ms + one[key], 0);
     expect(sum('moving') / sum('total')).toBeGreaterThan(0.7);

@@ -1,12 +1,9 @@
-/**
- * The only time limits in the tests. They end a test that hangs, and are far beyond what a busy machine needs.
- * `WAIT_SECONDS=5` makes a wait fail sooner while you work on it.
- */
+// The only time limits in the tests. They end a test that hangs. On a busy machine, `WAIT_SECONDS` raises them all.
+import { COUNT } from './random-cases.ts';
+import { wholeOption } from './whole-option.ts';
 
 /** For one condition. */
-export const WAIT_MS = Number(process.env['WAIT_SECONDS'] ?? 180) * 1_000;
+export const WAIT_MS = wholeOption('WAIT_SECONDS', process.env['WAIT_SECONDS'] ?? '20', 1) * 1_000;
 
-/** For a whole unit test, which may be a sweep of many thousand runs. */
-export const TEST_MS = 3_600_000;
-
-export const BROWSER_TEST_MS = 900_000;
+/** For a whole test, and for a wait on long work such as a video. */
+export const TEST_MS = 9 * WAIT_MS * COUNT;

@@ -101,7 +101,7 @@ test.each([
   expect([code, stderr]).toEqual([2, expect.stringContaining(advice)]);
 });
 
-test('read takes a gzipped incident, and rejects one that is truncated or too large @full', async () => {
+test('read takes a gzipped incident, and rejects one that is truncated or too large', async () => {
   const text = release.text('unclean.incident.json');
   const read = (input: string | Buffer) => cli(['read', '-'], input);
   expect(await read(gzipSync(text))).toEqual(await read(text));

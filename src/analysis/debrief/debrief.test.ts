@@ -140,7 +140,7 @@ describe('overlapping faults', () => {
 });
 
 describe('a bystander', () => {
-  test('is not blamed for an outcome that begins minutes after the last fault @full', async () => {
+  test('is not blamed for an outcome that begins minutes after the last fault', async () => {
     const unreachable: Command = { type: 'disconnect', node: 1, peer: 'client' };
     const blip: Command[] = [{ type: 'pause', node: 3 }, wait(10), { type: 'resume', node: 3 }];
     // The automatic rebalance gives the leadership back to broker 1.
@@ -335,7 +335,7 @@ test('a duplicate names the retry, and idempotence', async () => {
   expect((await remedy())?.label).toBe('enable.idempotence=true');
 });
 
-test('failed writes are explained by the ISR, also if the producer does not retry @full', async () => {
+test('failed writes are explained by the ISR, also if the producer does not retry', async () => {
   const track = await sandbox(producer({ retries: 0 }), crash(2), crash(3), wait(45_000));
   for (const kind of ['failed', 'paused'] as const) {
     const { causes, mechanism } = read(track, { kind });
@@ -357,7 +357,7 @@ describe('in a cluster', () => {
     expect(brokerOf(view, view.partition.leader)).not.toBe(slowOne);
   });
 
-  test('a healthy partition’s pause is traced to the request that blocks its connection @full', async () => {
+  test('a healthy partition’s pause is traced to the request that blocks its connection', async () => {
     const track = await cluster({ type: 'disconnect', node: 1, peer: 3 }, wait(25_000));
     const { causes, mechanism } = read(track, PAUSE, { partition: 'orders-4' });
     expect(causes).toEqual([expect.stringContaining('Broker 1 is disconnected from broker 3')]);
@@ -508,7 +508,7 @@ test('a recovery elects the replica that has the records, if the controller woul
   );
 });
 
-test('a recovery in one partition names those in which writes still wait @full', async () => {
+test('a recovery in one partition names those in which writes still wait', async () => {
   const track = await cluster(crash(1), crash(2), crash(3), wait(20_000));
   expect(read(track, PAUSE, { partition: 'orders-0' }).recovery).toMatch(
     /Afterwards, writes still wait in /,

@@ -126,7 +126,7 @@ function expectScoreboardsToAgree(run: TrackHandle, outcomes: readonly Outcome[]
   }
 }
 
-test('the messes have every kind of outcome, with one cause and with several, and bystanders @full', () => {
+test('the messes have every kind of outcome, with one cause and with several, and bystanders', () => {
   const verdicts = SEEDS.slice(0, 120).flatMap((seed) => {
     const { config, faults, lengthMs } = messOf(seed);
     const run = played(config, commandsWith(faults, lengthMs));

@@ -114,7 +114,7 @@ test('writes wait for a dead replica outside the ISR until the leader knows that
   expect([withFenced([]), withFenced([2])]).toEqual(['writesWait', 'underReplicated']);
 });
 
-test('in generated runs, a partition that is called writable acknowledges a write @full', async () => {
+test('in generated runs, a partition that is called writable acknowledges a write', async () => {
   await fc.assert(
     fc.property(anyTopicsWalk(6), async ({ config, wishes }) => {
       const { commands } = walk(config, wishes);

@@ -147,7 +147,7 @@ test('a message is named as on the stage', async () => {
   );
 });
 
-test('a busy run is followed for only a few thousand events, and few of them are listed @full', async () => {
+test('a busy run is followed for only a few thousand events, and few of them are listed', async () => {
   const track = await after([producer(10), clock(1_000)]);
   const looks = vi.spyOn(track, 'preview');
   preview(track, { type: 'pause', node: 'controller' });

@@ -48,7 +48,7 @@ test('a command in the middle starts a branch and keeps both futures', async () 
   await expectText('title', 'Branch 1');
 });
 
-test('a command at the end of a branch continues it, and the open run can be deleted @full', async () => {
+test('a command at the end of a branch continues it, and the open run can be deleted', async () => {
   await open(`${EXPERIMENT}/append`);
   await command('fetch round');
   await command('produce', { Records: 'b', acks: '1' });
@@ -165,7 +165,7 @@ async function startExercise(number: number): Promise<void> {
   await expectText('title', 'ISR changes and leader epochs in MiniKafka');
 }
 
-test('exercise 3 opens its scenario from any run, and says when it is solved @full', async () => {
+test('exercise 3 opens its scenario from any run, and says when it is solved', async () => {
   await open('#/minikafka/isr-captured-at-append');
   await startExercise(3);
   await press('Home');

@@ -51,7 +51,7 @@ test('a partition that the run does not have shows the whole cluster', async () 
   await expect.poll(() => location.hash).toBe(`${LESSON}/0`);
 });
 
-test('the arrow keys pass all that one cause did in one step, in both directions @full', async () => {
+test('the arrow keys pass all that one cause did in one step, in both directions', async () => {
   await open(`${LESSON}/0`);
   const visited = [frame()];
   while (visited.length < 12) {
@@ -72,7 +72,7 @@ test('Learn leads to a cluster in one click', async () => {
   expect(location.hash).toBe('#/sandbox/cluster');
 });
 
-test('the Settings dialog gives the producer a key for each new partition @full', async () => {
+test('the Settings dialog gives the producer a key for each new partition', async () => {
   stayPausedAfterActions();
   await open('#/sandbox');
   await click(button('Change'));
@@ -99,7 +99,7 @@ test('the space-time view opens the first partition', async () => {
   await expect.poll(() => location.hash).toBe(`${LESSON}/0?view=space-time&partition=orders-0`);
 });
 
-test('an action on one partition needs it to be open, and then concerns that one @full', async () => {
+test('an action on one partition needs it to be open, and then concerns that one', async () => {
   stayPausedAfterActions();
   await open(`${LESSON}/0`);
   await click(button(/^The controller/));

@@ -41,7 +41,7 @@ test('a fault is moved, resized and deleted without dragging', async () => {
   await expectAbsent('fault-bar');
 });
 
-test('a Try it shows its fault, which cannot be edited @full', async () => {
+test('a Try it shows its fault, which cannot be edited', async () => {
   await open('#/kafka/follower-leaves-the-isr/try');
   await click(button('Brokers and faults'));
   expect((await find('fault-bar')).getAttribute('role')).toBe('img');

@@ -94,7 +94,7 @@ test('a dead follower is fenced by the controller and later rejoins the ISR', as
   });
 });
 
-test('a slow follower holds back the high watermark until the controller responds @full', async () => {
+test('a slow follower holds back the high watermark until the controller responds', async () => {
   await atStep('slow-follower', 'proposed');
   await expectNumbers({ 'ISR size': 3, 'high watermark': 1, 'waiting requests': 1 });
   await atStep('slow-follower', 'granted');
@@ -105,7 +105,7 @@ test('a slow follower holds back the high watermark until the controller respond
   await expectNumbers({ 'ISR size': 3, 'partition epoch': 2, 'LEO of broker 3': 3 });
 });
 
-test('a leader dies with a record that it alone had @full', async () => {
+test('a leader dies with a record that it alone had', async () => {
   await atStep('leader-crash', 'leads');
   await expectNumbers({ leader: 2, 'leader epoch': 1, 'high watermark': 1 });
   await atStep('leader-crash', 'HW moves');
@@ -125,7 +125,7 @@ test('a leader dies with a record that it alone had @full', async () => {
   await expectText('events', '“a”, “b”, “d”');
 });
 
-test('a reload keeps in-flight messages and timers, and the run continues as before @full', async () => {
+test('a reload keeps in-flight messages and timers, and the run continues as before', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await command('advance clock', { Milliseconds: '3' });
@@ -148,7 +148,7 @@ test('a reload keeps in-flight messages and timers, and the run continues as bef
   await expectNumbers({ 'high watermark': 1, 'waiting requests': 0 });
 });
 
-test('dropping a message changes the outcome of the run @full', async () => {
+test('dropping a message changes the outcome of the run', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await command('advance clock', { Milliseconds: '3' });
@@ -183,7 +183,7 @@ test('changed settings start a new run, and an invalid one is reported at its fi
   await expectText('title', 'Kafka version 3.6');
 });
 
-test('an incident is played by hand from an empty cluster @full', async () => {
+test('an incident is played by hand from an empty cluster', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await runUntil('settled');
@@ -241,7 +241,7 @@ test('undo and redo survive a reload, and a new command goes on in the next run'
   expect(frame()).toBe(last);
 });
 
-test('the Upcoming tab lists upcoming events, and background traffic can be shown @full', async () => {
+test('the Upcoming tab lists upcoming events, and background traffic can be shown', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await tab('Upcoming');
@@ -285,7 +285,7 @@ test('the producer sends a record from its menu, and the message can be dropped'
   await expectSentence('lost');
 });
 
-test('a reassignment is picked in the controller’s menu, shown on the stage and cancelled @full', async () => {
+test('a reassignment is picked in the controller’s menu, shown on the stage and cancelled', async () => {
   await newSandbox();
   await choose('controller', 'Reassign replicas…');
   await expectText('replica-moves', 'No replica is added or removed.');
@@ -328,7 +328,7 @@ test('a run that was started in the sandbox reopens at its URL', async () => {
   await expectText('stage', 'mine');
 });
 
-test('failing the larger of two zones by keyboard loses the quorum @full', async () => {
+test('failing the larger of two zones by keyboard loses the quorum', async () => {
   localStorage.clear();
   await open('#/sandbox');
   await pressOn(button('Change'), 'Enter');

@@ -219,7 +219,7 @@ test('the reference names the model of each scenario, and the position in the op
   await expect.poll(() => new Set(all('model').map(textOf))).toEqual(new Set(['MiniKafka']));
 });
 
-test('the transcript has the sentence of every frame, in order, grouped by step @full', async () => {
+test('the transcript has the sentence of every frame, in order, grouped by step', async () => {
   await open(`${EXPERIMENT}/0`);
   await tab('Why');
   const sentences: string[] = [];

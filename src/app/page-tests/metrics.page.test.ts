@@ -145,7 +145,7 @@ describe('the table of metrics', () => {
     expect(now(await linesOf(UNDER_REPLICATED))).toBe('0');
   });
 
-  test('three metrics can be pinned in a run of the user, and a reload keeps them @full', async () => {
+  test('three metrics can be pinned in a run of the user, and a reload keeps them', async () => {
     const pin = (name: string) => button(`Pin ${name}`, linesOf([MANAGER, name]));
     await at('dead-follower/25', 'All metrics');
     await expectAbsent('pinned-metrics');

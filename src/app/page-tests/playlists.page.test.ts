@@ -88,7 +88,7 @@ test('an empty talk cannot be presented, but can be edited', async () => {
   await editedDocument(TITLE);
 });
 
-test('a talk that cannot be converted says why, and is still saved as a file and deleted @full', async () => {
+test('a talk that cannot be converted says why, and is still saved as a file and deleted', async () => {
   // Each of these lessons fits a file, but they do not fit one together.
   const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="3" height="2"/>';
   const data = `data:image/svg+xml;base64,${btoa(picture.padEnd(SLIDE_PICTURE_BYTES_MAX))}`;
@@ -204,7 +204,7 @@ test('an item that this version does not have says so, and the rest can be prese
   await button('Export…');
 });
 
-test('slides travel in a link, and stay plain text @full', async () => {
+test('slides travel in a link, and stay plain text', async () => {
   const title = { slide: 'title', heading: TITLE, text: '', note: '' } as const;
   const summary = { ...title, slide: 'summary', text: '**One**\n<img src=x>' } as const;
   await openStored([title, ...ITEMS, { ...summary, heading: '' }]);
@@ -271,7 +271,7 @@ test('in a handout, decisions are questions, and their consequences are answers'
   expect(document.querySelectorAll('figure')).toHaveLength(0);
 });
 
-test('a ready-made talk is presented in one click, and its copy can be edited @full', async () => {
+test('a ready-made talk is presented in one click, and its copy can be edited', async () => {
   await open('#/teach');
   await click(button('Present the 5-minute talk'));
   await expect.poll(() => location.hash).toBe('#/kafka/talk-5/0');

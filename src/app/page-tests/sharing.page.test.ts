@@ -61,7 +61,7 @@ test('a built-in scenario is shared by its article, whose link opens when it is 
   await expect.poll(() => location.hash).toBe('#/kafka/commit-takes-two-fetches/3?view=space-time');
 });
 
-test('the menu links to the article at the current step, in Chinese if there is one @full', async () => {
+test('the menu links to the article at the current step, in Chinese if there is one', async () => {
   const articleLinks = async () => {
     await click('more');
     const links = [...(await find('more-menu')).querySelectorAll('a[href*="learn/"]')];

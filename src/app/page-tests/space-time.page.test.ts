@@ -21,7 +21,7 @@ import {
 const VIEW = '?view=space-time';
 const WORDS = 'space-time-words';
 
-test('a key and a button switch the view, and the URL carries it @full', async () => {
+test('a key and a button switch the view, and the URL carries it', async () => {
   await open('#/kafka/leader-crash/21');
   await more('Space-time view');
   await find(WORDS);

@@ -291,7 +291,7 @@ test('a busy cluster does not hurry through an ISR shrink', async () => {
   expect(new Set(shares).size).toBeGreaterThan(1_000 / PAINT_MS);
 });
 
-test('a pause ends the run at the moment shown, and an action there starts the clock again @full', async () => {
+test('a pause ends the run at the moment shown, and an action there starts the clock again', async () => {
   const { session, player, commands, shownMs } = await playing(busyKafka(1_000));
   for (const ms of [2_900, 700, 130, 1_010]) {
     await pass(ms);
@@ -348,7 +348,7 @@ test('a hidden tab sends no requests, and does not make up for the time', async 
   expect(shownMs() - hiddenAtMs).toBeLessThan(400);
 });
 
-test('an experiment reaches its debrief even if playback has to skip frames @full', async () => {
+test('an experiment reaches its debrief even if playback has to skip frames', async () => {
   const { session, player, commands } = await playing(busyKafka(20));
   player.setSpeed(5);
   await pass(1_000);

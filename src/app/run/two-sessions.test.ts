@@ -54,7 +54,7 @@ async function settled(session: Session): Promise<void> {
 }
 
 describe('two sessions with runs of different models', () => {
-  test('show what each would show alone when their seeks and commands interleave @full', async () => {
+  test('show what each would show alone when their seeks and commands interleave', async () => {
     async function play(session: Session, request: typeof KAFKA | typeof MINIKAFKA) {
       await session.start(request);
       await session.seek(session.lastFrame);

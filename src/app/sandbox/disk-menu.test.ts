@@ -53,7 +53,7 @@ test('a full disk halts its broker, which returns only after a repair', async ()
   expect(named(menu(track, 1), 'Disk faults').description).toBeUndefined();
 });
 
-test('a second directory offers one step at a time until it is back @full', async () => {
+test('a second directory offers one step at a time until it is back', async () => {
   const track = await sandboxWith(TWO_DIRS);
   const dir = 'Log directory 1';
   expect(['Log directory 0', dir].map((name) => named(menu(track, 3), name).description)).toEqual([
@@ -78,7 +78,7 @@ test('a start with a broken second directory says that it stays offline', async 
   );
 });
 
-test('a slow disk stalls writes, and a very slow one takes its follower out of the ISR @full', async () => {
+test('a slow disk stalls writes, and a very slow one takes its follower out of the ISR', async () => {
   const track = await sandboxWith({});
   const [slow, stalled] = itemsIn(track, 3, 'Disk faults')
     .filter(({ label }) => label.startsWith('Slow down'))

@@ -224,7 +224,7 @@ test.each([1, 40])('the replay of %i writes is over within 5 s', async (writes) 
   expect([session.index, player.replaying]).toEqual([session.lastFrame, false]);
 });
 
-test('with motion it takes 5 s too, and what the display adds to each move @full', async () => {
+test('with motion it takes 5 s too, and what the display adds to each move', async () => {
   vi.stubGlobal('requestAnimationFrame', (paint: (now: number) => void) =>
     setTimeout(() => {
       paint(performance.now());
@@ -236,7 +236,7 @@ test('with motion it takes 5 s too, and what the display adds to each move @full
   expect([session.index, player.replaying]).toEqual([session.lastFrame, false]);
 });
 
-test('without motion a long replay shows few frames @full', async () => {
+test('without motion a long replay shows few frames', async () => {
   const { session } = await replaying(40);
   const seek = vi.spyOn(session, 'seek');
   await vi.advanceTimersByTimeAsync(5_000);

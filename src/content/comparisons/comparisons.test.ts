@@ -162,7 +162,7 @@ describe('what real clusters did', () => {
     ]);
   });
 
-  it('is so in every generation that has the rule, and in none that has not @full', () => {
+  it('is so in every generation that has the rule, and in none that has not', () => {
     const since = (name: Generation) => GENERATIONS.slice(GENERATIONS.indexOf(name));
     const before = (name: Generation) => GENERATIONS.slice(0, GENERATIONS.indexOf(name));
     expect(generationsLike('lost-record', 'before')).toEqual(['0.10']);

@@ -149,7 +149,7 @@ describe('run', () => {
     );
   });
 
-  test('rejects a run that exceeds a limit, and names the limit @full', async () => {
+  test('rejects a run that exceeds a limit, and names the limit', async () => {
     const { code, stdout, stderr } = await cli(['run', '-'], busyRunFile([TEN_MINUTES], true));
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toContain('the limit of 500,000 frames. Advance the clock by less time');
@@ -370,7 +370,7 @@ describe('link', () => {
   });
 });
 
-test('a loss fails the check even if nobody reads its output @full', async () => {
+test('a loss fails the check even if nobody reads its output', async () => {
   const args = ['scripts/cli.mjs', 'check', '--replicas', '1', '--fail-on-loss', 'one-disk'];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
   child.stdout.destroy();

@@ -25,7 +25,7 @@ test.each([
   });
 });
 
-test('a find is printed shrunk, and a search without one fails and says so @full', async () => {
+test('a find is printed shrunk, and a search without one fails and says so', async () => {
   const seed = 'maximalIsr --first 10 --seeds 1';
   expect(await walks(seed)).toMatchObject({
     code: 0,
@@ -39,7 +39,7 @@ test('a find is printed shrunk, and a search without one fails and says so @full
   });
 });
 
-test('with --partitions, the failure is found in a cluster with topics @full', async () => {
+test('with --partitions, the failure is found in a cluster with topics', async () => {
   expect(await walks('strictMinIsr --seeds 1 --partitions')).toMatchObject({
     code: 0,
     lines: [{ config: { kafka: { topics: [{ name: 'a' }, { name: 'b' }] } } }],

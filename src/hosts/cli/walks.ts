@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { search, type Target } from '#sim/models/kafka/testing/search';
 import { shrink } from '#sim/models/kafka/testing/shrink';
 import { VIOLATIONS } from '#sim/models/kafka/testing/violations';
-import { wholeOption } from '#sim/models/kafka/testing/whole-option';
+import { wholeOption } from '#testing/whole-option';
 
 const OPTIONS = {
   first: { type: 'string', default: '1' },

@@ -16,7 +16,7 @@ test.each([
   ['en', '', 'From an alert to its cause', 'href="../../../#/drills"'],
   ['zh', 'zh/', '从告警到原因', 'href="../../../../?lang=zh#/drills"'],
 ] as const)(
-  'the method has a page in %s, to which an alert leads @full',
+  'the method has a page in %s, to which an alert leads',
   async (language, folder, title, drills) => {
     const pages = await pagesOfLesson();
     const pageAt = (wanted: string) => pages.find((each) => each.path === wanted);

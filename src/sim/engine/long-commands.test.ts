@@ -93,7 +93,7 @@ describe.each(CLOCKS)('a long %j', (clock) => {
   });
 });
 
-test('a preview of a command with very many events ends early @full', () => {
+test('a preview of a command with very many events ends early', () => {
   const track = trackOf([], busyConfig(true));
   expect(track.preview(0, { type: 'advanceClock', ms: 600_000 })).toHaveLength(PREVIEW_EVENTS_MAX);
 });

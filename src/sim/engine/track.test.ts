@@ -108,7 +108,7 @@ describe('a track of any run', () => {
     );
   });
 
-  it('is plain data: a clone goes on like the original @full', async () => {
+  it('is plain data: a clone goes on like the original', async () => {
     await fc.assert(
       fc.property(anyRun(LONG), fc.nat(), ({ config, commands }, cut) => {
         const at = commands.length === 0 ? 0 : cut % commands.length;

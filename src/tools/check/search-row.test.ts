@@ -136,7 +136,7 @@ describe('Kafka 4.4 with three replicas', () => {
 });
 
 describe('older versions', () => {
-  test('Kafka 0.10 loses a record in two crashes, by truncating to the high watermark @full', () => {
+  test('Kafka 0.10 loses a record in two crashes, by truncating to the high watermark', () => {
     const row = search({ kafka: '0.10' }, 'two-crashes', FIRST_LOSS);
     expect(row.verdict).toBe('loss');
     expect(kindsOf(row)).toContain('truncated');
@@ -149,7 +149,7 @@ describe('older versions', () => {
     expect(row.witness.commands.filter(({ type }) => type === 'shutdown')).toHaveLength(2);
   });
 
-  test('the truncation rule of 0.10 alone is enough for that @full', () => {
+  test('the truncation rule of 0.10 alone is enough for that', () => {
     const config = configOf(DEFAULT_SETTINGS);
     const behaviour = { ...KAFKA_4_4, truncateByHighWatermark: true };
     const start = openedState({ ...config, kafka: { ...settingsOf(config), behaviour } });

@@ -5,7 +5,7 @@ import { defined } from '#sim/core/testing/defined';
 import { scenarios } from '#content/catalogue';
 import { settingsOf } from '#sim/models/kafka/defaults';
 import { anyWalk, walk } from '#sim/models/kafka/testing/walk';
-import { wholeOption } from '#sim/models/kafka/testing/whole-option';
+import { wholeOption } from '#testing/whole-option';
 import { rulesOf, GENERATIONS } from '#sim/models/kafka/versions';
 import { sampled } from '#testing/sweep';
 import type { PartitionState } from './evidence';

@@ -106,7 +106,7 @@ describe('skips', () => {
     expect((await read(Buffer.concat(members))).reasons).toEqual(['damagedArchive']);
   });
 
-  test('the rest of a gzip that expands too far @full', async () => {
+  test('the rest of a gzip that expands too far', async () => {
     const member = gzipSync(Buffer.alloc(LIMITS.expansion[0].bytes / 4, 'a'));
     const bytes = Buffer.concat([gzipSync(`${TEXT}\n`), ...Array<Buffer>(100).fill(member)]);
     expect(await read(bytes)).toMatchObject({
@@ -139,7 +139,7 @@ describe('skips', () => {
   });
 });
 
-test('reads kcat’s JSON on a line of any length @full', async () => {
+test('reads kcat’s JSON on a line of any length', async () => {
   const ids = [{ id: 1 }, { id: 2 }, { id: 3 }];
   const partitions = Array.from({ length: 300 }, (_, partition) => ({
     partition,
@@ -173,7 +173,7 @@ test.each(sampled([500, 25_000], 2))(
   },
 );
 
-test('when the stored text is full, the first and the latest lines keep theirs @full', () => {
+test('when the stored text is full, the first and the latest lines keep theirs', () => {
   const padding = 'x'.repeat(LIMITS.quotedCharacters);
   const lines = Array.from(
     { length: 20_000 },

@@ -152,9 +152,6 @@ test('generated MiniKafka runs become lessons with solvable challenges', async (
 test.each([
   ['Kafka', kafkaRun],
   ['MiniKafka', miniKafkaRun],
-] as const)(
-  'many generated %s runs become lessons with solvable challenges @full',
-  async (_, runOf) => {
-    await expectLessons(runOf, SEEDS);
-  },
-);
+] as const)('many generated %s runs become lessons with solvable challenges', async (_, runOf) => {
+  await expectLessons(runOf, SEEDS);
+});

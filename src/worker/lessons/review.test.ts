@@ -70,7 +70,7 @@ test.each<Scenario>([
   },
 );
 
-test('a step can be marked at any frame without changing what happens @full', async () => {
+test('a step can be marked at any frame without changing what happens', async () => {
   const track = await replayLesson(failover);
   let splits = 0;
   for (let frame = 0; frame < track.frameCount; frame += 1) {

@@ -39,7 +39,7 @@ describe('the limits of a run', () => {
     expect((await tab.ask({ type: 'openRun', frame: null })).run).toEqual(run);
   });
 
-  test('reject a file with endless background traffic, and name its command @full', async () => {
+  test('reject a file with endless background traffic, and name its command', async () => {
     const text = busyRunFile(Array.from({ length: 1_000 }, () => LONG_WAIT));
     const failure = await profile().visit(Infinity).fail({ type: 'importRun', text });
     expect(failure).toMatchObject({ kind: 'limit', field: 'commands[2]' });

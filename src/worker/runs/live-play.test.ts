@@ -62,7 +62,7 @@ async function contentsOf(store: KeyValue, runId: string) {
   return JSON.stringify([keys, await store.read(keys)]).replaceAll(runId, 'ID');
 }
 
-test('the stored form does not depend on ticks or on what was trimmed, and reopens without a difference @full', async () => {
+test('the stored form does not depend on ticks or on what was trimmed, and reopens without a difference', async () => {
   freezeDate();
   const stored = [];
   for (const [tickMs, aheadMs] of [
@@ -198,7 +198,7 @@ test('a replay under another configuration has its actions at the same cluster t
   expect(endsOf(replayed)).toEqual(endsOf(track));
 });
 
-test('live play stops at its limit, and a file that goes beyond it is rejected @full', async () => {
+test('live play stops at its limit, and a file that goes beyond it is rejected', async () => {
   const config = { ...modelOf('minikafka').defaultConfig };
   const file = (ms: number) =>
     JSON.stringify({

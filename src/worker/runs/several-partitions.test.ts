@@ -123,7 +123,7 @@ describe('a run with several partitions', () => {
     });
   });
 
-  test('counts the under-replicated partitions at every frame @full', async () => {
+  test('counts the under-replicated partitions at every frame', async () => {
     const track = await trackOf(LOSS);
     const counted = Array.from({ length: track.frameCount }, (_, frame) =>
       eachPartition(track).filter((each) => isUnderReplicated(each.frame(frame).after.view)),
@@ -288,7 +288,7 @@ describe('a run with several partitions', () => {
     expect((await commandsWith(2_000)).at(-1)).toEqual((await commandsWith(0)).at(-1));
   });
 
-  test('debriefs the partition that has lost a record, and finds the remedy @full', async () => {
+  test('debriefs the partition that has lost a record, and finds the remedy', async () => {
     const track = await trackOf(LOSS);
     const { partition, headline, remedy } = read(track, { kind: 'lost' });
     expect([partition, headline]).toEqual(['orders-1', expect.stringContaining('“lost”')]);
@@ -327,7 +327,7 @@ describe('a run with several partitions', () => {
     ]);
   });
 
-  test('is compared with another by its counts @full', async () => {
+  test('is compared with another by its counts', async () => {
     const tab = openTab();
     const { runId } = await create(tab, LOSS);
     const source = { kind: 'changes', run: runId, changes: { minInsyncReplicas: '3' } } as const;

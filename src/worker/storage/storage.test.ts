@@ -65,7 +65,7 @@ describe('in IndexedDB', () => {
     expect(await tab.fail({ type: 'savePlayhead', frame: 99 })).toMatchObject({ field: 'frame' });
   });
 
-  test('a truncated log loses its later segments in the same command @full', async () => {
+  test('a truncated log loses its later segments in the same command', async () => {
     const tab = openStored();
     const config = { ...MINIKAFKA_LOAD.config, brokers: [1, 2], replicaLagMaxOffsets: 1_000_000 };
     const create = { type: 'createRun', title: 'Cut', modelId: 'minikafka', config } as const;

@@ -303,7 +303,7 @@ test('a subject is left out only while docs/fidelity.md has its row', () => {
   );
 });
 
-test('a left-out subject brings no scenarios that only share its words @full', () => {
+test('a left-out subject brings no scenarios that only share its words', () => {
   const phrases = ['consumer reads from a follower'];
   const leftOut = [{ title: 'Follower reads', reason: '', phrases }];
   const ids = (query: string) => new Search({ ...SOURCES, leftOut }).find(query).map(idOf);

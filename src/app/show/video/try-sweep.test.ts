@@ -16,7 +16,7 @@ async function opened(at: string) {
   return { session, run: session.run };
 }
 
-test('a sweep shows every value, and its chapters and captions follow the regions @full', async () => {
+test('a sweep shows every value, and its chapters and captions follow the regions', async () => {
   const { session, run } = await opened('try');
   const { script, sceneAt } = await sweepOf(session, run);
   const shots = shotsOf(script, 1);

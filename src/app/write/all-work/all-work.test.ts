@@ -160,7 +160,7 @@ test('damaged work is named and left out, so that the file opens', async () => {
   expect(await new Browser().open(text)).toMatchObject({ runs: [], talks: [{ outcome: 'added' }] });
 });
 
-test('a file at the limit opens @full', async () => {
+test('a file at the limit opens', async () => {
   await new Browser().visit(async (tab) => {
     const entry = (length: number) => ({ key: 'a', versions: [], text: 'x'.repeat(length) });
     const room = WORK_FILE_BYTES_MAX - writeWork([entry(0)]).length;

@@ -7,7 +7,7 @@ import { framesOf } from '../testing/frames';
 import { LEGEND } from './legend';
 
 // The other tests of the stage draw the scenarios, so they never see a mark that no scenario has.
-test('some scenario draws each mark of the legend @full', async () => {
+test('some scenario draws each mark of the legend', async () => {
   const undrawn = new Set<string>(LEGEND.map(({ name }) => name));
   // Only the log reader has the first, and only a stage with controls has the second.
   for (const name of ['offsets', 'handle']) undrawn.delete(name);

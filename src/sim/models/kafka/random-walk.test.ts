@@ -17,7 +17,7 @@ import {
   walk,
   WALK_STEPS,
 } from './testing/walk';
-import { wholeOption } from './testing/whole-option';
+import { wholeOption } from '#testing/whole-option';
 import { roundRobinPlacement } from './zones/placement';
 
 /** How many walks: `KAFKA_WALKS=20000 npx vitest run src/sim/models/kafka/random-walk.test.ts` for a long search. */

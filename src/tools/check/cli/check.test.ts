@@ -29,7 +29,7 @@ test('fails only for a loss in the named rows', async () => {
   });
 });
 
-test('reads a file, lets options override it, and shows bounds, losses and safer settings @full', async () => {
+test('reads a file, lets options override it, and shows bounds, losses and safer settings', async () => {
   const file = 'default.replication.factor=3\nacks=1\nssl.key.password=hunter2';
   const { code, stdout, stderr } = await check('- --replicas 1 --acks all', file);
   expect(code).toBe(0);

@@ -79,7 +79,7 @@ test('a crash shows the append of the lost record, and the response that outlive
   expect(text).not.toMatch(/“a” is acknowledged.* on its way/);
 });
 
-test('a rolling restart has one step for an uneventful restart, and shows the deposed leader’s append @full', () => {
+test('a rolling restart has one step for an uneventful restart, and shows the deposed leader’s append', () => {
   const captions = captionsOf('rolling-restart', { acks: '1' });
   expect(captions[0]).toBe(
     'Broker 1 shuts down cleanly, restarts and rejoins the ISR. The leadership has moved to broker 2.',

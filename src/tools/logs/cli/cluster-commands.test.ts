@@ -19,7 +19,7 @@ describe('read', () => {
   text.start(200, 3).rejoin([210, 300], 3, ({ topic }) => topic !== 'topic-1');
   const input = `${text.log}${text.describe(900)}`;
 
-  test('prints the story first, and --summary prints it alone in about a screen @full', async () => {
+  test('prints the story first, and --summary prints it alone in about a screen', async () => {
     const [whole, summary] = [
       await cli(['read', '-'], input),
       await cli(['read', '-', '--summary'], input),

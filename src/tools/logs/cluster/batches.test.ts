@@ -1,7 +1,7 @@
 // BATCHES_RUNS sets the number of random layouts, and BATCHES_SEED chooses others.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { wholeOption } from '#sim/models/kafka/testing/whole-option';
+import { wholeOption } from '#testing/whole-option';
 import { placeReplicas } from '#sim/models/kafka/topics/placer';
 import type { Brokers } from '../evidence';
 import { placedTopics, zonesOf, type ClusterShape } from '../testing/cluster-text';
@@ -80,7 +80,7 @@ test('a few brokers get the fewest batches possible', async () => {
   );
 });
 
-test('rack-aware placement over three zones needs at most three batches @full', async () => {
+test('rack-aware placement over three zones needs at most three batches', async () => {
   const layout = fc.record({
     sizes: fc.array(fc.integer({ min: 2, max: 40 }), { minLength: 3, maxLength: 3 }),
     replication: fc.constantFrom([2, 1], [2, 1], [3, 2], [3, 2], [3, 1], [4, 2], [5, 3], [6, 4]),

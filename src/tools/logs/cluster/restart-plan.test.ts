@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { wholeOption } from '#sim/models/kafka/testing/whole-option';
+import { wholeOption } from '#testing/whole-option';
 import { partitionName } from '../explain/partition';
 import { readEvidence } from '../read-evidence';
 import { anyOutputs, clusterOf } from '../testing/cluster-of';

@@ -5,7 +5,7 @@ import { Reading } from '../reading';
 import { IncidentText } from '../testing/incident-text';
 import { featuredIn, surveyOf } from './survey';
 
-test('the story covers every change, although partitions keep only their latest states @full', () => {
+test('the story covers every change, although partitions keep only their latest states', () => {
   // Each round adds two states to about 200 partitions.
   const rounds = Math.ceil(LIMITS.states / 380);
   const text = new IncidentText({ brokers: 3, partitions: 300 }).begin(0);

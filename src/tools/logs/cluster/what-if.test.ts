@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defined } from '#sim/core/testing/defined';
-import { wholeOption } from '#sim/models/kafka/testing/whole-option';
+import { wholeOption } from '#testing/whole-option';
 import { partitionName } from '../explain/partition';
 import { adviceOn, ANSWER_TONES, safeToRestart } from '../explain/restart';
 import { anyOutputs, clusterOf } from '../testing/cluster-of';

@@ -38,7 +38,7 @@ test('a long story links the method, and unfolds where events are left out', asy
   expect(document.activeElement).toBe(lines?.[25]);
 });
 
-test('an episode opens its typical partition at its lines, and a what-if opens a sample @full', async () => {
+test('an episode opens its typical partition at its lines, and a what-if opens a sample', async () => {
   await open('#/logs');
   await click(link('Example: a cluster'));
   await byRole(

@@ -131,7 +131,7 @@ test('many partitions are listed a page at a time, the worst first, and can be s
   await expect.poll(partitions).toEqual(['t2-99']);
 });
 
-test('without a history, the change is named and the part before it opens @full', async () => {
+test('without a history, the change is named and the part before it opens', async () => {
   const states = [
     [1, '1,2,3'],
     [1, '1,2'],

@@ -4,7 +4,7 @@ import { defined } from '#sim/core/testing/defined';
 import { openTrackOf } from '#sim/engine/track-handle';
 import { readAs } from '#documents/files/read-file';
 import { kafka } from '#sim/models/kafka/model';
-import { wholeOption } from '#sim/models/kafka/testing/whole-option';
+import { wholeOption } from '#testing/whole-option';
 import { sampleSize } from '#testing/sweep';
 import { newestFormat } from '#documents/migrations/versions';
 import type { Goal, Target } from './goal';
@@ -79,7 +79,7 @@ describe('a sequence that the model can follow step by step', () => {
     expect(sequenceOf(run)).toBe(text);
   });
 
-  it('follows long flapping @full', () => {
+  it('follows long flapping', () => {
     const text = Array<string>(25).fill('1{1,2,3} 1{1,2}').join(' ');
     expect(sequenceOf(reproduced(goal(text)))).toBe(text);
   });

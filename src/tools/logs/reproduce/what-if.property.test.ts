@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { defined } from '#sim/core/testing/defined';
 import { kafkaDefaults } from '#sim/models/kafka/defaults';
 import { kafkaDefinition } from '#sim/models/kafka/definition';
-import { wholeOption } from '#sim/models/kafka/testing/whole-option';
+import { wholeOption } from '#testing/whole-option';
 import { rulesOf } from '#sim/models/kafka/versions';
 import { whatIf } from '../cluster/what-if';
 import type { Brokers } from '../evidence';

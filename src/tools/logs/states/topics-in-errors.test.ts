@@ -84,7 +84,7 @@ test.each([
   );
 });
 
-test.each(INCIDENTS)('no topic is missing from the recording of %s @full', (name) => {
+test.each(INCIDENTS)('no topic is missing from the recording of %s', (name) => {
   const { doubts } = readEvidence(recordedIncident(name).files);
   expect(doubts.map(({ kind }) => kind)).not.toContain('missingTopics');
 });

@@ -12,7 +12,7 @@ test('equal lists are one array, however they are printed', () => {
   expect(pools.list(pools.sortedId(long.toReversed().join()))).toEqual(long);
 });
 
-test('holds 750,000 different lists, and finds them again @full', () => {
+test('holds 750,000 different lists, and finds them again', () => {
   const pools = new Pools();
   const textOf = (index: number) =>
     `${index % 100},${Math.floor(index / 100) % 100},${Math.floor(index / 10_000)}`;

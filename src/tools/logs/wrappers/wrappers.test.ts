@@ -113,7 +113,7 @@ describe('CSV', () => {
     expect(statesIn(header, first, message)).toBe(`t-0: 1/?/1 1/?/${isr}`);
   });
 
-  test('a table of many blocks is in order @full', () => {
+  test('a table of many blocks is in order', () => {
     const rows = Array.from({ length: 9000 }, (_, index) => {
       const text = updated(1, index % 2 === 0 ? '1' : '1,2', index);
       return `${1741083300000 + Math.floor(index / 7)},${quoted(text)}`;

@@ -22,7 +22,7 @@ function readingOf(partitions: number, isDescribed: boolean): Reading {
   return reading;
 }
 
-test('the store gives back every partition, the most eventful first @full', async () => {
+test('the store gives back every partition, the most eventful first', async () => {
   const reading = readingOf(700, true);
   const { partitions } = structuredClone(await packReading(reading));
   const store = packedStore(partitions);

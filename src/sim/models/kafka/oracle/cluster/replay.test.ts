@@ -20,7 +20,7 @@ describe('the recordings of a cluster', () => {
     expect(replayClusterRun(parseClusterRecording(read()))).toBeNull();
   });
 
-  it('are counted by the command line @full', () => {
+  it('are counted by the command line', () => {
     const lines: string[] = [];
     expect(main(['kafka-cluster'], (line) => lines.push(line))).toBe(0);
     expect(lines.at(-1)).toBe('8 runs, 8 equal');
