@@ -56,7 +56,7 @@ export default defineConfig({
     { ...chromium, name: 'chromium', testIgnore: 'e2e/{core,webkit}/*' },
     {
       name: 'firefox',
-      testMatch: 'e2e/core/journeys.spec.ts',
+      testMatch: 'e2e/core/{playback,storage}.spec.ts',
       use: {
         browserName: 'firefox',
         // Debian's Firefox cannot be driven by Playwright's own protocol, only over WebDriver BiDi.

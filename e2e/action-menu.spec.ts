@@ -1,6 +1,5 @@
 import type { Locator } from '@playwright/test';
 import { violationsInBothThemes } from './axe';
-import { clicksIn } from './double-click';
 import { menuItem, openMenuOf } from './sandbox-controls';
 import { expect, test, type SimulatorPage } from './simulator-page';
 
@@ -17,7 +16,6 @@ test.describe('on a phone', () => {
     page,
     browserName,
   }) => {
-    test.skip(browserName === 'firefox', 'Playwright cannot tap in it');
     await simulator.open(LESSON);
     await simulator.stage.getByTestId('broker-3').tap({ position: { x: 20, y: 20 } });
     await expect(page.getByTestId('menu')).toBeInViewport({ ratio: 1 });
@@ -46,7 +44,7 @@ test('a broker’s menu works by pointer and by keyboard', async ({
     const broker = simulator.stage.getByTestId('broker-2');
     const box = await broker.boundingBox();
     const [x, y] = [(box?.x ?? 0) + 40, (box?.y ?? 0) + 30];
-    await page.mouse.click(x, y, { clickCount: clicksIn(browserName) });
+    await page.mouse.click(x, y, { clickCount: 2 });
     const menu = await page.getByTestId('menu').boundingBox();
     expect((menu?.x ?? 0) - x).toBeCloseTo(10, -1);
     await expect(page.getByTestId('menu')).toBeInViewport({ ratio: 1 });
@@ -67,7 +65,7 @@ test('a broker’s menu works by pointer and by keyboard', async ({
     const [title, frame] = [await simulator.title.innerText(), await simulator.frame()];
     await expect(page.getByTestId('controls')).toBeHidden();
     await openMenuOf(simulator, 'broker-2');
-    await menuItem(simulator, 'Crash broker 2').click({ clickCount: clicksIn(browserName) });
+    await menuItem(simulator, 'Crash broker 2').click({ clickCount: 2 });
     await expect(page.getByRole('button', { name: 'Undo: crash' })).toBeVisible();
     await expect(page.getByTestId('menu')).toBeHidden();
     await expect(simulator.captionText).toContainText('Broker 2 crashes');

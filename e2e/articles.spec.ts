@@ -278,7 +278,6 @@ test('without JavaScript, the home page leads to a whole lesson', async ({
   browserName,
   baseURL,
 }) => {
-  test.skip(browserName === 'firefox', 'Playwright cannot turn off its JavaScript');
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto(baseURL ?? '');

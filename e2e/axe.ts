@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
 import type Axe from 'axe-core';
-import { isFirefox } from './history';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -41,9 +40,6 @@ export async function violationsInBothThemes(
  */
 async function runAxe(page: Page, runOnly: Axe.RunOnly, scope: Scope): Promise<string[]> {
   const { within = 'html' } = scope;
-  // Firefox crashes if Playwright reads this property after the page has. Without it, axe reads the attribute.
-  if (isFirefox(page))
-    await page.evaluate(() => Reflect.deleteProperty(Element.prototype, 'ariaLabelledByElements'));
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE);
   return await page.evaluate(
     async ({ within, runOnly }) => {

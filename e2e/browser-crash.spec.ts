@@ -5,8 +5,7 @@ import { branchWith, expect, test } from './simulator-page';
 // A trace cannot be written by a browser that is killed.
 test.use({ trace: 'off' });
 
-test('killing the browser keeps the run', async ({ browserName, baseURL, launchOptions }, info) => {
-  test.skip(browserName !== 'chromium', 'starts Chromium itself, to be able to kill it');
+test('killing the browser keeps the run', async ({ baseURL, launchOptions }, info) => {
   const profile = info.outputPath('profile');
   const first = await startBrowserProcess(profile, launchOptions);
   const page = await first.open(baseURL ?? '');
@@ -22,11 +21,9 @@ test('killing the browser keeps the run', async ({ browserName, baseURL, launchO
 });
 
 test('killing the browser right after “Solved” keeps the homework', async ({
-  browserName,
   baseURL,
   launchOptions,
 }, info) => {
-  test.skip(browserName !== 'chromium', 'starts Chromium itself, to be able to kill it');
   const url = `${baseURL ?? ''}${await homeworkHash()}`;
   for (const isFirstVisit of [true, false]) {
     const browser = await startBrowserProcess(info.outputPath('profile'), launchOptions);
@@ -44,11 +41,9 @@ test('killing the browser right after “Solved” keeps the homework', async ({
 });
 
 test('killing the browser as a goal is met keeps the goal, and the sandbox that followed an undo', async ({
-  browserName,
   baseURL,
   launchOptions,
 }, info) => {
-  test.skip(browserName !== 'chromium', 'starts Chromium itself, to be able to kill it');
   for (const isFirstVisit of [true, false]) {
     const browser = await startBrowserProcess(info.outputPath('profile'), launchOptions);
     try {

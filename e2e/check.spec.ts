@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
-import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
 const row = (page: Page, id: string) => page.locator(`[data-row="${id}"]`);
@@ -40,7 +39,7 @@ test('settings are checked, compared with their fix, and explained in either lan
     await page.getByRole('button', { name: '1 record is lost Show the causes' }).click();
     await expect(page.getByTestId('debrief')).toContainText('had acknowledged with acks=1');
 
-    await goBack(page);
+    await page.goBack();
     await expect(crash.getByRole('link', { name: 'Watch the loss' })).toBeFocused();
     expect(await status(page).getAttribute('data-status')).toBe('finished');
     await expect(crash.getByTestId('fix')).toContainText('acks=all');
@@ -48,7 +47,7 @@ test('settings are checked, compared with their fix, and explained in either lan
     await expect(crash).toContainText(/No loss was found\s+[\d,]+ runs · \d records/);
     await expect(page.getByLabel('Idempotence')).toHaveValue('true');
     await expect(page.getByLabel('Producer acks')).toHaveAccessibleDescription('Your choice');
-    await goBack(page);
+    await page.goBack();
     await expect(page.getByLabel('Producer acks')).toHaveValue('1');
   });
 

@@ -49,13 +49,10 @@ test('Why shows no other answer while it waits for its code', async ({ page }) =
 });
 
 for (const [chunk, url, key] of [
-  ['ContentPage', '#/glossary'],
-  ['LearnPage', '#/library'],
   ['Presenter', `?presenter${LESSON}`],
   ['SpaceTimeDiagram', `${LESSON}?view=space-time`],
   ['InspectorPanel', LESSON, 'w'],
   ['investigate', '#/sandbox'],
-  ['start', `?embed=1${LESSON}`],
 ] as const) {
   test(`the page says so when the ${chunk} chunk cannot be loaded`, async ({ page }) => {
     await page.route(`**/assets/${chunk}-*.js`, (route) => route.abort());

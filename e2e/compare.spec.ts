@@ -2,12 +2,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
-import { preventFirefoxFullscreen } from './presentation';
 import { expectSuccess, record } from './recorder';
-import { goBack } from './history';
 import { expect, test } from './simulator-page';
-
-test.beforeEach(preventFirefoxFullscreen);
 
 function partsOf(page: Page) {
   const sides = page.getByTestId('compared');
@@ -20,7 +16,6 @@ function partsOf(page: Page) {
 }
 
 test('a comparison is exported from the page', async ({ simulator, page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'other encoders are slow');
   await simulator.open('#/versus/retry');
   await page.getByRole('button', { name: 'Export…' }).click();
   const dialog = page.getByRole('dialog');
@@ -33,7 +28,6 @@ test('a comparison is exported from the page', async ({ simulator, page, browser
 test('a comparison is recorded with its difference in the captions', async ({
   browserName,
 }, info) => {
-  test.skip(browserName !== 'chromium', 'the recorder has its own browser');
   const folder = info.outputPath();
   expectSuccess(await record(folder, ['versus/retry', '--fps', '2', '--pace', '4']));
   expect(statSync(join(folder, 'versus-retry.webm')).size).toBeGreaterThan(10_000);
@@ -70,7 +64,7 @@ test('two runs are compared, played and shown on a phone', async ({ simulator, p
     await next.click();
     await expect(caption).toContainText('“m1” was acknowledged and then lost in Kafka 0.10');
     await expect(page).toHaveURL(/#\/kips\/lost-record\/40$/);
-    await goBack(page);
+    await page.goBack();
     await expect(link).toBeFocused();
 
     await simulator.open('#/kips/lost-record/40');
@@ -117,7 +111,7 @@ test('a comparison opens from a run and from the chapter', async ({ simulator, p
       'The ISR is {1, 2, 3} with replica.lag.time.max.ms=10000, but {1, 2} with replica.lag.time.max.ms=5000.',
     );
     await expect(page).toHaveURL(/#\/compare\/slow-follower~replicaLagTimeMaxMs=5000$/);
-    await goBack(page);
+    await page.goBack();
     await simulator.idle();
     expect(await simulator.frame()).toBe(3);
   });

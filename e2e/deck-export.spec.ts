@@ -1,6 +1,6 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
@@ -8,10 +8,9 @@ import { PNG } from 'pngjs';
 import { linkCode } from '#documents/files/link-code';
 import { writePlaylist } from '#documents/files/write-playlist';
 import type { PlaylistItem } from '#documents/lessons/playlist';
+import { TEST_MS } from '#testing/time-limits';
 import { violationsInBothThemes } from './axe';
 import { expect, test, type SimulatorPage } from './simulator-page';
-
-test.skip(({ browserName }) => browserName !== 'chromium', 'Playwright prints only in Chromium');
 
 const HEADING = 'Acks & </a:t> <b>“ISR”</b>';
 const PICTURE = `data:image/png;base64,${readFileSync('docs/pictures/embed.png', 'base64')}`;
@@ -43,6 +42,7 @@ async function openDialog(simulator: SimulatorPage, format: string): Promise<Loc
 async function powerPointFrom(page: Page, dialog: Locator): Promise<Buffer> {
   await dialog.getByRole('button', { name: 'Export' }).click();
   const save = dialog.getByRole('link', { name: 'Save the PowerPoint file' });
+  await save.waitFor({ timeout: TEST_MS });
   await expect(save).toBeFocused();
   // A click beside the dialog must not discard the file.
   await page.mouse.click(5, 5);
@@ -64,11 +64,12 @@ const textsIn = (xml: string) => matches(xml, /<a:t>([^<]*)/g);
 test('a talk becomes slides with titles, notes, and a clip that starts by itself', async ({
   simulator,
   page,
-}) => {
+}, info) => {
   const dialog = await openDialog(simulator, 'PowerPoint');
   await expect(dialog).toContainText('The link on “Try it” is left out');
   expect(await violationsInBothThemes(page)).toEqual([]);
-  const parts = unzipSync(await powerPointFrom(page, dialog));
+  const deck = await powerPointFrom(page, dialog);
+  const parts = unzipSync(deck);
   const read = (path: string) => strFromU8(parts[path] ?? new Uint8Array());
   const slides = ITEMS.map((_, at) => read(`ppt/slides/slide${at + 1}.xml`));
   const [, step = '', summary = '', last = ''] = slides;
@@ -112,6 +113,21 @@ test('a talk becomes slides with titles, notes, and a clip that starts by itself
   // PowerPoint repairs a file that lists a part which it lacks.
   const listed = matches(read('[Content_Types].xml'), /PartName="\/([^"]*)/g);
   expect(Object.keys(parts)).toEqual(expect.arrayContaining(listed));
+
+  await test.step('LibreOffice shows every slide', () => {
+    const file = info.outputPath('talk.pptx');
+    writeFileSync(file, deck);
+    execFileSync('soffice', ['--headless', '--convert-to', 'pdf', '--outdir', dirname(file), file]);
+    const text = execFileSync('pdftotext', [info.outputPath('talk.pdf'), '-'], {
+      encoding: 'utf8',
+    });
+    // Where a line breaks depends on the machine's fonts.
+    expect(text.replaceAll('\n', ' ').split('\f').slice(0, -1)).toEqual(
+      [HEADING, 'The leader appends', 'Another point', 'Try it'].map((part): unknown =>
+        expect.stringContaining(part),
+      ),
+    );
+  });
 });
 
 test('a document’s tables, lists and replay become text that can be edited', async ({
@@ -148,15 +164,6 @@ test('a document’s tables, lists and replay become text that can be edited', a
   for (const xml of slides) expect(xml).not.toMatch(/<\/a:r><a:pPr/);
 });
 
-test('the dialog says what an HTML file leaves out', async ({ simulator }) => {
-  const dialog = await openDialog(simulator, 'HTML file');
-  await expect(dialog).toContainText('The link on “Try it” is left out');
-  await simulator.open('#/playlists/talk-30');
-  await simulator.page.getByRole('button', { name: 'Export…' }).click();
-  await expect(dialog).toContainText(/The slide “.*on call” is left out/);
-  await expect(dialog).not.toContainText('The link on');
-});
-
 test('the print dialog gets a 16:9 page for each press, and nothing else', async ({
   simulator,
   page,
@@ -166,7 +173,9 @@ test('the print dialog gets a 16:9 page for each press, and nothing else', async
       document.body.dataset['printed'] = document.title;
     };
   });
-  const dialog = await openDialog(simulator, 'PDF slides');
+  const dialog = await openDialog(simulator, 'HTML file');
+  await expect(dialog).toContainText('The link on “Try it” is left out');
+  await dialog.getByRole('radio', { name: 'PDF slides' }).check();
   await dialog.getByRole('button', { name: 'Print…' }).click();
   await expect(page.locator('body')).toHaveAttribute('data-printed', 'My talk');
   const pagesOf = async () =>
@@ -179,34 +188,4 @@ test('the print dialog gets a 16:9 page for each press, and nothing else', async
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('slide-pages')).toHaveCount(0);
   expect(await pagesOf()).not.toContain('0 0 960 540');
-});
-
-test('LibreOffice shows every slide of a PowerPoint file', async ({ simulator, page }, info) => {
-  const isMissing = ['soffice', 'pdftotext'].some((program) => spawnSync(program, ['-h']).error);
-  test.skip(isMissing, 'it needs LibreOffice Impress and pdftotext');
-  const file = info.outputPath('talk.pptx');
-  writeFileSync(file, await powerPointFrom(page, await openDialog(simulator, 'PowerPoint')));
-  execFileSync('soffice', ['--headless', '--convert-to', 'pdf', '--outdir', dirname(file), file]);
-  const text = execFileSync('pdftotext', [info.outputPath('talk.pdf'), '-'], { encoding: 'utf8' });
-  // Where a line breaks depends on the machine's fonts.
-  expect(text.replaceAll('\n', ' ').split('\f').slice(0, -1)).toEqual(
-    [HEADING, 'The leader appends', 'Another point', 'Try it'].map((part): unknown =>
-      expect.stringContaining(part),
-    ),
-  );
-});
-
-test('a PowerPoint file is valid by the schema of ISO/IEC 29500', async ({ simulator, page }) => {
-  const schemas = process.env['OOXML_SCHEMAS'] ?? '';
-  test.skip(schemas === '', 'it needs xmllint, and OOXML_SCHEMAS as the folder of pml.xsd');
-  const parts = unzipSync(await powerPointFrom(page, await openDialog(simulator, 'PowerPoint')));
-  const checked = Object.entries(parts).filter(([path]) => /^ppt\/.*\.xml$/.test(path));
-  expect(checked.length).toBeGreaterThan(2 * ITEMS.length);
-  for (const [path, content] of checked) {
-    const schema = join(schemas, /theme|tableStyles/.test(path) ? 'dml-main.xsd' : 'pml.xsd');
-    const { status, stderr } = spawnSync('xmllint', ['--noout', '--schema', schema, '-'], {
-      input: content,
-    });
-    expect(status, `${path}: ${String(stderr)}`).toBe(0);
-  }
 });

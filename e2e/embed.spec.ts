@@ -52,7 +52,6 @@ test('keys work as in the page, and a link opens it in a new tab at the same fra
 });
 
 test('autoplay needs autoplay=1 and respects reduced motion', async ({ page, browserName }) => {
-  test.skip(browserName === 'firefox', 'its media cannot be emulated');
   await watchScheduling(page);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openEmbed(page, '&frame=12');

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './base-test';
 import { reduceMotionInFirefox } from './motion';
-import { audienceCaption, preventFirefoxFullscreen } from './presentation';
+import { audienceCaption } from './presentation';
 
 const DESIGN = '#design-3-1-stored-2-clean-controller-epochs-on-cut-off-leader';
 const LANGUAGES = [
@@ -37,7 +37,6 @@ async function openDesign(page: Page, folder = ''): Promise<void> {
 }
 
 test.use({ serviceWorkers: 'block', viewport: { width: 1280, height: 720 } });
-test.beforeEach(preventFirefoxFullscreen);
 
 for (const { tag, folder, locale, ...words } of LANGUAGES) {
   test.describe(`the essay in ${tag}, in a browser that prefers ${locale}`, () => {
@@ -139,7 +138,6 @@ test('a failure is shown, and a design that Kafka rejects cannot be opened', asy
   page,
   browserName,
 }) => {
-  test.skip(browserName === 'firefox', 'Playwright cannot run code in its workers');
   await openDesign(page);
   await page.workers()[0]?.evaluate(() => Reflect.deleteProperty(globalThis, 'CompressionStream'));
   await button(page, 'Put on a slide').click();

@@ -295,7 +295,6 @@ test('on paper, every figure gives all of its answers, and the small print is un
   page,
   browserName,
 }) => {
-  test.skip(browserName === 'firefox', 'Playwright cannot emulate its media');
   await page.goto(ESSAY);
   await liveFigure(page, 'copies');
   await page.emulateMedia({ media: 'print' });
@@ -314,7 +313,6 @@ test('without JavaScript, every figure gives all of its answers', async ({
   browser,
   browserName,
 }) => {
-  test.skip(browserName === 'firefox', 'Playwright cannot turn off its JavaScript');
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(ESSAY);
   await expectAnswers(page);

@@ -1,6 +1,5 @@
 import { drillWork, submissionLink } from '#tools/drills/worker/testing/submissions';
 import { violations, violationsInBothThemes } from './axe';
-import { goBack } from './history';
 import { savedFile } from './saved-file';
 import { expect, test } from './simulator-page';
 
@@ -36,7 +35,7 @@ test('a teacher grades files, opens a submission and comes back to the table', a
 
   await dana.getByRole('link').click();
   await expect(page.getByRole('main')).toContainText('The diagnosis is right, but');
-  await goBack(page);
+  await page.goBack();
   const saved = await savedFile(page, () =>
     page.getByRole('button', { name: 'Download this table' }).last().click(),
   );

@@ -2,7 +2,6 @@ import type { Route } from '@playwright/test';
 import { COURSE } from '#content/course/order';
 import { violations, violationsInBothThemes } from './axe';
 import { BLANK_PAGE } from './blank-page';
-import { goBack, goForward } from './history';
 import { paste } from './paste';
 import { expectAtRest, watchScheduling } from './scheduling';
 import { expect, test } from './simulator-page';
@@ -31,7 +30,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
     COURSE.length,
   );
   expect(await violationsInBothThemes(page), 'Learn').toEqual([]);
-  await goBack(page);
+  await page.goBack();
   await page.reload();
   await simulator.idle();
   await expect(page.getByTestId('resume')).toBeHidden();
@@ -41,9 +40,9 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await simulator.idle();
   await simulator.press('PageDown');
   const frame = await simulator.frame();
-  await goBack(page);
+  await page.goBack();
   await expect(page.getByTestId('resume')).toContainText('Leader and followers · Step 2 of');
-  await goForward(page);
+  await page.goForward();
   await expect(simulator.title).toContainText('Leader and followers');
 
   await simulator.idle();
@@ -88,7 +87,7 @@ test('a search is kept in the URL, and Back returns to its results', async ({
   await expect(results.nth(3)).toHaveAttribute('href', '#/glossary/fenced-leader-epoch');
   await results.nth(4).click();
   await expect(simulator.title).toContainText('Two leaders for one partition');
-  await goBack(page);
+  await page.goBack();
   await expect(page.getByRole('searchbox')).toHaveValue('FENCED_LEADER_EPOCH');
   await expect(results.nth(4)).toBeFocused();
 });

@@ -1,11 +1,10 @@
-// A user who never waits for the page. `SEED` repeats the choices, though not their timing, and `ACTIONS` sets their number.
+// A user who never waits for the page. `SEED` repeats the choices, though not their timing.
 import type { Page } from '@playwright/test';
 import * as fc from 'fast-check';
 import { faultRunFile } from '#hosts/bench/fault-run';
+import { caseCount, SEED } from '#testing/random-cases';
 import { expect, test } from './simulator-page';
 
-const SEED = Number(process.env['SEED'] ?? (process.env['CI'] ? 1 : Date.now() % 1_000_000));
-const ACTIONS = Number(process.env['ACTIONS'] ?? 400);
 /** After this many actions the user returns to the start, because links soon lead away from any run. */
 const ROUND = 40;
 
@@ -114,7 +113,7 @@ for (const [place, enter, landmark] of [
       const banners = await watchBanners(page);
       await enter(page);
       await page.locator(landmark).first().waitFor();
-      const actions = await fc.sample(fc.noBias(action), { seed: SEED, numRuns: ACTIONS });
+      const actions = await fc.sample(fc.noBias(action), { seed: SEED, numRuns: caseCount(ROUND) });
       for (const [index, next] of actions.entries()) {
         await act(page, next);
         if ((index + 1) % ROUND === 0) await enter(page);

@@ -1,8 +1,6 @@
 import { violations } from './axe';
-import { openPresenterWindow, present, preventFirefoxFullscreen } from './presentation';
+import { openPresenterWindow, present } from './presentation';
 import { expect, test } from './simulator-page';
-
-test.beforeEach(preventFirefoxFullscreen);
 
 const LESSON = '#/kafka/follower-leaves-the-isr/14';
 const STAGES = {

@@ -236,7 +236,6 @@ test('the text of a lesson file stays text in the page, the captions and the gal
   simulator,
   browserName,
 }, testInfo) => {
-  test.skip(browserName !== 'chromium', 'the recorder brings its own Chromium');
   const { page } = simulator;
   const markup = '<u>x</u>';
   const file = testInfo.outputPath('markup.lesson.json');
@@ -273,7 +272,6 @@ test('a sandbox run becomes a lesson that is shared, presented, embedded and rec
   browser,
   browserName,
 }, testInfo) => {
-  test.skip(browserName !== 'chromium', 'the recorder brings its own Chromium');
   const { page } = simulator;
   const editor = editorOf(simulator);
   await simulator.open('#/sandbox');
@@ -358,7 +356,6 @@ test('a text that the browser cannot store is offered as a file, and the page as
   page,
   browserName,
 }) => {
-  test.skip(browserName === 'firefox', 'Playwright cannot run code in its workers');
   const editor = await newLesson(simulator);
   const mayLeave = () =>
     page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
@@ -411,7 +408,6 @@ test('an input method composes into a note and below a block, and a takeaway is 
   page,
   browserName,
 }) => {
-  test.skip(browserName !== 'chromium', 'Only Chromium lets a test drive its input method');
   const editor = await newLesson(simulator);
   const browser = await page.context().newCDPSession(page);
   async function compose(text: string): Promise<void> {

@@ -3,7 +3,6 @@ import { gzipSync } from 'node:zlib';
 import { tarOf, zipOf } from '#tools/logs/bytes/testing/archives';
 import type { Page } from '@playwright/test';
 import { violations, violationsInBothThemes } from './axe';
-import { goBack } from './history';
 import { paste } from './paste';
 import { expect, test } from './simulator-page';
 
@@ -36,7 +35,7 @@ test('a pasted incident is explained step by step, on a desktop and on a phone',
 
   await page.getByRole('link', { name: /^Lesson/ }).click();
   await expect(simulator.title).toContainText('A follower falls out of the ISR');
-  await goBack(page);
+  await page.goBack();
   await expect(simulator.caption).toContainText('The leader removes brokers 7 and 8');
 
   await page.getByRole('button', { name: 'Share' }).click();
@@ -150,7 +149,6 @@ test('the views of a cluster are accessible, and fit a phone', async ({ simulato
 });
 
 test('a folder of logs opens', async ({ simulator, page, browserName }) => {
-  test.skip(browserName === 'firefox', 'Playwright cannot choose a folder in it');
   await simulator.open('#/logs');
   await page.getByTestId('log-folder').setInputFiles(`${SAMPLES}/clusters/leader-crash`);
   await expect(page.getByTestId('findings')).toContainText('broker 1 → 2 → 1');

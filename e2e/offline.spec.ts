@@ -1,12 +1,9 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { branchWith, expect, SimulatorPage, test } from './simulator-page';
-import { staticHost, type StaticHost } from './static-host';
+import { expect, SimulatorPage, test } from './simulator-page';
+import { keptForOfflineUse, staticHost, type StaticHost } from './static-host';
 
 test.use({ serviceWorkers: 'allow' });
-test.skip(
-  ({ browserName }) => browserName !== 'chromium',
-  'going offline is Chromium’s own switch',
-);
 
 let host: StaticHost;
 
@@ -14,60 +11,10 @@ test.afterEach(async () => {
   await host.close();
 });
 
-/** Waits until the service worker controls the page. */
-async function kept(page: Page): Promise<void> {
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-}
-
 /** Names of the caches of this host. */
-function caches(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => globalThis.caches.keys());
+function cacheNames(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => caches.keys());
 }
-
-test('after the first visit, every feature works offline under any path', async ({
-  page,
-  context,
-}) => {
-  // This host drops an optional file, and names that start with _ or a dot.
-  host = await staticHost('/some/deep/path/', { drops: /\/[_.]|licences\/inter/ });
-  const simulator = new SimulatorPage(page, host.url);
-  await simulator.open('#/minikafka/shrink-recover-fence/5');
-  await kept(page);
-  await context.setOffline(true);
-  await page.reload();
-  await simulator.idle();
-  expect(await simulator.frame()).toBe(5);
-  // Another model, its stage, and dialogs: nothing of them was fetched before.
-  await simulator.open('#/kafka/slow-follower/20');
-  await expect(simulator.title).toContainText('A lagging follower');
-  await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await page.goto(`${host.url}index.html?x=1#/kafka/leader-crash/3`);
-  await simulator.idle();
-  expect(await simulator.frame()).toBe(3);
-  await page.goto(`${host.url}index.html?x=1#/glossary`);
-  await expect(page.getByRole('main')).toContainText('high watermark');
-  await page.goto(`${host.url}index.html?x=1#/check?replicas=1`);
-  await expect(page.getByTestId('check-status')).toHaveAttribute('data-status', 'finished');
-  await page.goto(`${host.url}?embed=1&frame=12&parts=timeline,panel#/kafka/slow-follower`);
-  await expect(page.getByTestId('why')).toBeVisible();
-  expect(await simulator.frame()).toBe(12);
-
-  await test.step('another application on the same port opens, and stored runs survive it', async () => {
-    await context.setOffline(false);
-    await branchWith(simulator, 'mine');
-    host.put('index.html', '<link rel="icon" href="data:,"><h1>Another project</h1>');
-    await page.goto(host.url);
-    await expect(page.getByRole('heading')).toHaveText('Another project');
-    expect(
-      await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length),
-    ).toBe(0);
-    expect(await caches(page)).toEqual([]);
-    host.release('release-two');
-    await page.reload();
-    await expect(await simulator.openWork()).toContainText(/Branch 1 of/);
-  });
-});
 
 test('an update is offered when it is complete, waits to be accepted, and leaves other tabs alone', async ({
   page,
@@ -78,8 +25,8 @@ test('an update is offered when it is complete, waits to be accepted, and leaves
   const [body, offer] = [page.locator('body'), page.getByTestId('update')];
   await page.clock.install();
   await simulator.open('#/minikafka/shrink-recover-fence/5');
-  await kept(page);
-  const [before] = await caches(page);
+  await keptForOfflineUse(page);
+  const [before] = await cacheNames(page);
 
   await test.step('a partial deployment is ignored', async () => {
     host.releaseHalf('release-two');
@@ -152,32 +99,78 @@ test('an update is offered when it is complete, waits to be accepted, and leaves
     await simulator.open('#/kafka/slow-follower/5');
     await expect(body).toHaveAttribute('data-release', 'release-two');
     await expect
-      .poll(async () => (await caches(page)).map((name) => name.split(' ').at(-1)).sort())
+      .poll(async () => (await cacheNames(page)).map((name) => name.split(' ').at(-1)).sort())
       .toEqual(['articles', 'release-two']);
-    expect(await caches(page)).not.toContain(before);
+    expect(await cacheNames(page)).not.toContain(before);
   });
 });
 
-for (const [first, home, essay] of [
-  ['#/glossary', '', 'learn/invent/'],
-  ['learn/', '?lang=zh', 'zh/learn/invent/'],
-  ['learn/invent/', '', 'learn/invent/'],
-] as const) {
-  test(`after a visit to ${first}, the home page leads to ${essay} offline, with live figures`, async ({
-    page,
-  }) => {
-    host = await staticHost('/some/deep/path/');
-    await page.goto(host.url + first);
-    await kept(page);
-    await page.goto('about:blank');
+test('visited articles open offline, also after an update, and the others lead to the player', async ({
+  page,
+}) => {
+  host = await staticHost('/some/deep/path/');
+  const simulator = new SimulatorPage(page, host.url);
+  const [first, second] = ['learn/leader-failover/', 'learn/log-truncation/'];
+  const essays = ['learn/invent/', 'zh/learn/invent/'];
+  const heading = page.getByRole('heading', { level: 1 });
+  const keptArticles = () =>
+    page.evaluate(async (root) => {
+      const opened = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
+      const requests = await Promise.all(opened.map((cache) => cache.keys()));
+      const paths = requests.flat().map(({ url }) => url.slice(root.length));
+      return paths.filter((path) => path.includes('learn/')).sort();
+    }, host.url);
+
+  await page.goto(host.url + first);
+  await keptForOfflineUse(page);
+  expect(await keptArticles()).toEqual([first, ...essays].sort());
+
+  await test.step('an article is fresh while the host responds', async () => {
+    await page.goto(host.url + second);
+    // This copy has a style sheet that no version of the application has.
+    const html = readFileSync(`dist/${second}index.html`, 'utf8');
+    const [sheet = ''] = /assets\/[\w.-]+\.css/.exec(html) ?? [];
+    host.put('assets/earlier.css', `${readFileSync(`dist/${sheet}`, 'utf8')}h1{order:7}`);
+    host.put(`${second}index.html`, html.replace(sheet, 'assets/earlier.css'));
+    await page.reload();
+    await expect(heading).toHaveCSS('order', '7');
+    await expect.poll(keptArticles).toEqual([first, second, ...essays].sort());
+  });
+
+  await test.step('an update that cannot renew an article leaves its copy complete', async () => {
+    host.put(`${second}index.html`, 'Under maintenance');
+    host.put('assets/earlier.css', '');
+    host.release('release-two');
+    await simulator.open('#/kafka/slow-follower/5');
+    await page.getByTestId('update').getByRole('button', { name: 'Update now' }).click();
+    await expect(page.locator('body')).toHaveAttribute('data-release', 'release-two');
+    await simulator.idle();
     host.disconnect();
-    await page.goto(host.url + home);
-    await page.locator(`#app a[href="./${essay}"]`).click();
-    await expect(page).toHaveURL(host.url + essay);
+    await page.goto(host.url + second);
+    await expect(heading).toHaveCSS('order', '7');
+    await page.goto(`${host.url}learn/leader-failover`);
+    await expect(page).toHaveURL(host.url + first);
+    await page.locator('[data-play]').first().click();
+    await expect(page.locator('figure[data-state="live"]').first()).toBeVisible();
+  });
+
+  await test.step('shared links open, whether or not their article was visited', async () => {
+    await page.goto(`${host.url}${first}#7`);
+    await simulator.idle();
+    expect(await simulator.frame()).toBe(7);
+    await page.goto(`${host.url}zh/learn/disk-failure/#3?partition=orders-1`);
+    await simulator.idle();
+    await expect(page).toHaveURL(`${host.url}?lang=zh#/kafka/disk-failure/3?partition=orders-1`);
+  });
+
+  await test.step('the home page leads to the essay, whose figures are live', async () => {
+    await page.goto(`${host.url}?lang=zh`);
+    await page.locator('#app a[href="./zh/learn/invent/"]').click();
+    await expect(page).toHaveURL(`${host.url}zh/learn/invent/`);
     const figures = page.locator('figure[data-essay]');
     for (const figure of [figures.first(), figures.last()]) {
       await figure.scrollIntoViewIfNeeded();
       await expect(figure).toHaveAttribute('data-state', 'live');
     }
   });
-}
+});

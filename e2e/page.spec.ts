@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test';
-import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
 const LESSON = '#/kafka/slow-follower';
@@ -78,11 +77,11 @@ test('a lesson is calm and readable', async ({ simulator, page }) => {
     const learn = await simulator.openLearn();
     await (await simulator.learnRow('dead-follower')).click();
     await expect(simulator.title).toContainText('removes a crashed follower');
-    await goBack(page);
+    await page.goBack();
     await expect(page.getByTestId('reference')).toBeVisible();
-    await goBack(page);
+    await page.goBack();
     await expect(learn).toBeVisible();
-    await goBack(page);
+    await page.goBack();
     await expect(simulator.title).toContainText('A lagging follower is removed');
     await expect.poll(() => simulator.frame()).toBe(39);
   });

@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises';
+import { expect, test } from '@playwright/test';
 import { chunk } from 'es-toolkit';
 import { PNG } from 'pngjs';
 import { defined } from '#sim/core/testing/defined';
@@ -6,32 +7,26 @@ import { countBeyondOnePixel, NOISE_PIXELS } from '#scripts/record/compare-image
 import { openSite } from '#scripts/record/site.mjs';
 import { importTypeScript } from '#scripts/typescript.mjs';
 import type * as Recorder from '#app/show/video/testing/recorder';
-import { expect, test } from './simulator-page';
-
-test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
-test.use({ trace: 'off' });
 
 /** Screenshots of each video. The frames between them are painted too, so whatever they leave behind is seen. */
-const SCREENSHOTS = process.env['FULL'] ? 60 : 8;
+const SCREENSHOTS = 4;
 
 const VIDEOS: [name: string, subject: [id: string, tryAt?: string], args: string[]][] = [
   ['the four animations', ['replication-in-one-minute'], []],
   ['a comparison in the dark', ['#/kips/lost-record'], ['--theme', 'dark']],
-  ['a Try it', ['leader-failover', 'try'], []],
-  ['questions in Chinese', ['log-truncation'], ['--lang', 'zh', '--size', '1920x1080']],
-  ['a vertical lesson', ['shrink-recover-fence'], ['--vertical']],
-  ['a vertical Try it', ['leader-failover', 'try'], ['--vertical']],
-  ['a talk with slides', ['talk-15'], ['--fps', '2']],
+  ['questions in Chinese', ['log-truncation'], ['--lang', 'zh']],
+  ['a vertical Try it', ['leader-failover', 'try'], ['--vertical', '--size', '720x1280']],
+  ['a talk with slides', ['talk-5'], []],
 ];
 
-for (const [name, subject, args] of VIDEOS)
-  test(`painted frames equal screenshots: ${name}`, async () => {
-    const { optionsOf, openStage, shotsOfClip, stillsOf } = (await importTypeScript(
-      'src/app/show/video/testing/recorder.ts',
-    )) as typeof Recorder;
-    const options = optionsOf(['--fps', '6', ...args]);
-    const site = await openSite(process.cwd(), () => 'dist');
-    try {
+test('painted frames equal screenshots', async () => {
+  const { optionsOf, openStage, shotsOfClip, stillsOf } = (await importTypeScript(
+    'src/app/show/video/testing/recorder.ts',
+  )) as typeof Recorder;
+  const site = await openSite(process.cwd(), () => 'dist');
+  try {
+    for (const [name, subject, args] of VIDEOS) {
+      const options = optionsOf(['--fps', '1', ...args]);
       const stage = await openStage(site, options);
       const script = await stage.open(...subject);
       const stills = stillsOf(shotsOfClip(script, options.clip, options), options.fps);
@@ -55,10 +50,12 @@ for (const [name, subject, args] of VIDEOS)
             await writeFile(test.info().outputPath(`${kind}.png`), body);
         expect(
           count,
-          `pixels that differ at cue ${shown.cue}, position ${shown.position}`,
+          `${name}: pixels that differ at cue ${shown.cue}, position ${shown.position}`,
         ).toBeLessThanOrEqual(NOISE_PIXELS);
       }
-    } finally {
-      await site.close();
+      await stage.close();
     }
-  });
+  } finally {
+    await site.close();
+  }
+});

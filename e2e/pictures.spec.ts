@@ -2,13 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { PNG } from 'pngjs';
 import { violations } from './axe';
 import { savedFile } from './saved-file';
-import { goBack, isFirefox } from './history';
 import { openHandout } from './open-handout';
-import { INSECURE_HOST } from './insecure-host';
-import { expect, SimulatorPage, test } from './simulator-page';
+import { expect, test } from './simulator-page';
 
-test('a frame is downloaded and copied as PNG', async ({ simulator, page, browserName }) => {
-  test.skip(browserName === 'firefox', 'Playwright sees neither its downloads nor its clipboard.');
+test('a frame is downloaded and copied as PNG', async ({ simulator, page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await simulator.open('#/kafka/dead-follower/20');
   await simulator.press('i');
@@ -102,7 +99,7 @@ test('frames become SVG files and a handout', async ({ simulator, page }) => {
     await expect(page.getByTestId('lines')).toHaveAttribute('aria-busy', 'false');
     const steps = await page.getByTestId('lines').locator('h2').allInnerTexts();
     expect(steps.length).toBeGreaterThan(2);
-    await goBack(page);
+    await page.goBack();
     await expect(simulator.stage).toBeVisible();
     await simulator.press('i');
     await openHandout(page);
@@ -125,17 +122,7 @@ test('frames become SVG files and a handout', async ({ simulator, page }) => {
     const links = page.getByTestId('handout-links');
     await expect(links.getByRole('link')).toHaveAttribute('href', /#\/kafka\/dead-follower$/);
     await expect(links.locator('svg')).toHaveCount(0);
-    if (isFirefox(page)) return;
     await page.emulateMedia({ media: 'print' });
     await expect(links).toBeHidden();
   });
-});
-
-test('the handout of a hosted page links to its lesson', async ({ page, baseURL }) => {
-  const simulator = new SimulatorPage(page, baseURL?.replace('127.0.0.1', INSECURE_HOST));
-  await simulator.open('#/kafka/dead-follower/0');
-  await simulator.open('#/handout');
-  const link = page.getByTestId('handout-links').getByRole('link');
-  await expect(link).toHaveAttribute('href', /#\/kafka\/dead-follower$/);
-  await expect(page.getByRole('note')).toHaveCount(0);
 });

@@ -1,7 +1,6 @@
 import { linkCode } from '#documents/files/link-code';
 import { writePlaylist } from '#documents/files/write-playlist';
 import { violations, violationsInBothThemes } from './axe';
-import { goBack } from './history';
 import { expect, test } from './simulator-page';
 import { savedFile } from './saved-file';
 import { openStoredTalk } from './stored-talk';
@@ -82,7 +81,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   await list.getByRole('button', { name: COMMITTED }).click();
   await expect(currentStep(page)).toHaveText(COMMITTED);
   await page.keyboard.press('Escape');
-  await goBack(page);
+  await page.goBack();
   await expect(page.getByTestId('playlist-title')).toHaveText(TITLE);
 
   await test.step('the presenter sees the next scenario’s question before the audience does', async () => {

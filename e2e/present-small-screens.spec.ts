@@ -3,9 +3,7 @@ import { boxOf } from './box-of';
 import { scenariosOfModel, scenariosOfPart } from './scenario-files';
 import { expect, test } from './simulator-page';
 import { presentationProblems } from './presentation-layout';
-import { preventFirefoxFullscreen, present } from './presentation';
-
-test.beforeEach(preventFirefoxFullscreen);
+import { present } from './presentation';
 
 const SIZES = [
   { width: 390, height: 844 },
@@ -15,8 +13,6 @@ const SIZES = [
 ];
 const CLUSTER_LESSONS = ['one-crash-many-partitions', 'restarting-a-cluster'];
 const MIN_FONT_PX = 14;
-
-test.use({ trace: 'off' });
 
 for (const size of SIZES) {
   test(`axe finds nothing in a presentation at ${size.width}x${size.height}`, async ({

@@ -3,13 +3,10 @@ import { expect, test } from './simulator-page';
 import {
   askWhatIf,
   currentStep,
-  preventFirefoxFullscreen,
   present,
   openPresenterWindow,
   audienceCaption,
 } from './presentation';
-
-test.beforeEach(preventFirefoxFullscreen);
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 

@@ -21,20 +21,6 @@ export async function openPresenterWindow(simulator: SimulatorPage): Promise<Sim
   return presenter;
 }
 
-/** For `beforeEach`. Headless Firefox does go full screen, which resizes the page and consumes the first Esc. */
-export async function preventFirefoxFullscreen({
-  page,
-  browserName,
-}: {
-  page: Page;
-  browserName: string;
-}): Promise<void> {
-  if (browserName !== 'firefox') return;
-  await page.addInitScript(() => {
-    Element.prototype.requestFullscreen = () => Promise.resolve();
-  });
-}
-
 /** Chooses a what-if in either window. */
 export async function askWhatIf(page: Page, broker: number, what: string): Promise<void> {
   await page.getByRole('button', { name: 'What if…' }).click();

@@ -5,12 +5,7 @@ import { expect, test } from './simulator-page';
 /** Minimum font size, in px at a width of 1280. */
 const MIN_FONT_PX = 20;
 
-test.skip(
-  ({ browserName }) => browserName === 'firefox',
-  'too slow; small screens are checked in it',
-);
 // A trace of hundreds of steps takes longer than the steps.
-test.use({ trace: 'off' });
 
 for (const [width, height] of [
   [1280, 720],

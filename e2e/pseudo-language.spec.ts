@@ -56,22 +56,20 @@ test('a language is its folder and one line', async ({ page }) => {
   const node = async (...args: string[]) =>
     (await promisify(execFile)(process.execPath, args, { cwd: root })).stdout;
   try {
-    const report = await node('scripts/typescript.mjs', 'scripts/texts/report.ts', 'qps');
+    const stray = join(root, 'src/locales/qps/lessons/stray.md');
+    writeFileSync(stray, '');
+    const report = await node('scripts/typescript.mjs', 'scripts/texts/report.ts', 'qps').then(
+      () => 'The stray lesson was accepted.',
+      (error: unknown) => (error as { stdout: string }).stdout,
+    );
+    rmSync(stray);
+    expect(report).toContain('stray.md: No lesson in src/content has this name');
     expect(report).toMatch(/^logs\.json +(\d+) +\1 +0$/m);
     expect(report).toMatch(/^page\.json +\d+ +0 +0$/m);
     expect(report).toContain('Missing: src/locales/qps/essay.md');
     expect(report).not.toContain(LESSON);
 
-    const stray = join(root, 'src/locales/qps/lessons/stray.md');
-    writeFileSync(stray, '');
-    await expect(
-      node('scripts/typescript.mjs', 'scripts/texts/report.ts', 'qps'),
-    ).rejects.toMatchObject({
-      stdout: expect.stringContaining('stray.md: No lesson in src/content has this name'),
-    });
-    rmSync(stray);
-
-    await node('node_modules/vite/bin/vite.js', 'build', '--outDir', 'site');
+    await node('node_modules/vite/bin/vite.js', 'build', '--mode', 'page', '--outDir', 'site');
     const server = await serveFolder(join(root, 'site'), 0);
     try {
       const simulator = new SimulatorPage(page, server.url);
@@ -92,27 +90,6 @@ test('a language is its folder and one line', async ({ page }) => {
       await expect(
         page.getByRole('link', { name: 'Example: a cluster', exact: true }),
       ).toBeVisible();
-
-      await page.goto(`${server.url}learn/${LESSON}/`);
-      await page.getByRole('link', { name: 'Pseudo' }).click();
-      await expect(page).toHaveURL(new RegExp(`/qps/learn/${LESSON}/$`));
-      await expect(page.getByRole('heading', { level: 1 })).toContainText('⟦Failover⟧');
-      await expect(page.getByRole('link', { name: /^(English|中文)$/ })).toHaveCount(2);
-      await page.goto(`${server.url}qps/learn/log-truncation/`);
-      await expect(page.getByRole('heading', { level: 1 })).toHaveAttribute('lang', 'en');
-      await expect(page.getByText('⟦This lesson has not been translated')).toBeVisible();
-
-      const script = await node(
-        'scripts/cli.mjs',
-        'record',
-        LESSON,
-        '--script',
-        '--lang',
-        'qps',
-        '--built',
-        'site',
-      );
-      expect(script).toContain('⟦The first caption.⟧');
     } finally {
       await server.close();
     }

@@ -1,4 +1,3 @@
-import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
 // The transcript, the glossary and the tour.
@@ -6,7 +5,6 @@ import { expect, test } from './simulator-page';
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
 test('the transcript can be copied as a text', async ({ simulator, browserName }) => {
-  test.skip(browserName === 'firefox', 'its clipboard cannot be read by a test');
   const { page } = simulator;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await simulator.open(`${EXPERIMENT}/5`);
@@ -62,7 +60,7 @@ test('the tour and the glossary keep the focus', async ({ simulator, page }) => 
     await term.press('Enter');
     await entry.getByRole('link', { name: 'Glossary' }).click();
     await expect(page.getByTestId('glossary').locator('#isr')).toBeFocused();
-    await goBack(page);
+    await page.goBack();
     await simulator.idle();
     await expect(simulator.why).toBeVisible();
   });

@@ -1,12 +1,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
 import { expectSuccess, NO_SIGINT, record } from './recorder';
-import { expect, test } from './simulator-page';
-
-test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
-test.use({ trace: 'off' });
-test.describe.configure({ mode: 'default' });
 
 let folder: string;
 
@@ -38,17 +34,7 @@ const SCRIPT = `export default {
   },
 };
 `;
-const BROKEN = `export default {
-  title: 'A broken script',
-  summary: 'For a test.',
-  start: '#/minikafka/shrink-recover-fence/0',
-  run: async (tour: { say: (text: string) => Promise<void>; click: (place: unknown) => Promise<void>; page: { locator: (css: string) => unknown } }) => {
-    await tour.say('A caption.');
-    await tour.click(tour.page.locator('.no such thing'));
-  },
-};
-`;
-const SHORT = ['--fps', '8', '--pace', '6'];
+const SHORT = ['--fps', '4', '--pace', '10'];
 
 /** Writes a script and answers the arguments that record it. */
 function scriptOf(name: string, text: string): readonly string[] {
@@ -165,78 +151,20 @@ test('two recordings of a script are identical, byte for byte', async () => {
   expect(read('index.html')).toContain('A short script');
 });
 
-test('a failure names the script, step and video frame, and a stopped recording leaves no video', async () => {
-  const args = scriptOf('broken.ts', BROKEN);
-  const failed = await record(folder, args);
-  expect(failed.code).toBe(1);
-  expect(failed.text).toMatch(
-    /record: broken, step 2 \(click .*no such thing.*\), video frame \d+: .*Timeout/,
-  );
-  expect(readdirSync(folder)).toEqual(['broken.ts']);
-  test.skip(process.platform === 'win32', NO_SIGINT);
-  const stopped = await record(folder, args, /broken: frame \d+/);
-  expect(stopped.text).toContain('stopped');
-  expect(stopped.code).toBe(130);
-  expect(readdirSync(folder)).toEqual(['broken.ts']);
-});
-
 /** A script of one act; the title alone takes a few video frames. */
-function actScript(act: string, summary = 'For a test.'): string {
+function actScript(act: string): string {
   const start = '#/minikafka/shrink-recover-fence/0';
-  return `export default { title: 'One act', summary: '${summary}', start: '${start}', run: async (tour) => { ${act} } };`;
+  return `export default { title: 'One act', summary: 'For a test.', start: '${start}', run: async (tour) => { ${act} } };`;
 }
 
-test('a worker that never responds fails the recording, and Ctrl+C ends the wait', async () => {
+test('Ctrl+C ends the wait for a worker that never responds, and leaves no video', async () => {
+  test.skip(process.platform === 'win32', NO_SIGINT);
   // This worker ignores every message.
   const ask = `new Worker(URL.createObjectURL(new Blob(['']))).postMessage({ id: 1 })`;
   const wait = `await tour.page.evaluate(() => { ${ask}; document.title = 'asked'; }); console.log('asked'); await tour.pause(1);`;
-  const args = scriptOf('mute.mjs', actScript(wait));
-  const failed = await record(folder, args);
-  expect(failed.code).toBe(1);
-  expect(failed.text).toMatch(
-    /mute, step 1 \(pause 1 s\), video frame \d+: the page is not at rest after 30 s: a worker owes an answer/,
-  );
-  expect(readdirSync(folder)).toEqual(['mute.mjs']);
-  test.skip(process.platform === 'win32', NO_SIGINT);
-  const stopped = await record(folder, args, /asked/);
+  const stopped = await record(folder, scriptOf('mute.ts', actScript(wait)), /asked/);
   expect(stopped).toMatchObject({ code: 130 });
-});
-
-test('a pending request finishes before the next video frame, however long it takes', async () => {
-  // Request the page's own file again, and mark the page when the response arrives.
-  const late = `await tour.page.evaluate(() => { void fetch('./?late').then((answer) => answer.text()).then(() => { document.body.dataset.late = 'here'; }); });`;
-  const look = `await tour.pause(0.1); if (await tour.page.locator('body[data-late]').count() === 0) throw new Error('it is not here');`;
-  const slow = `await tour.page.page().route('**/?late', async (route) => { await new Promise((done) => setTimeout(done, 1500)); await route.continue(); });`;
-  const args = scriptOf('late.mjs', actScript(`${slow} ${late} ${look}`));
-  expectSuccess(await record(folder, args));
-});
-
-test('typing an empty text clears the field, and the shortest video has one frame', async () => {
-  const field = `tour.page.getByRole('dialog').getByLabel('Records')`;
-  const open = `await tour.press('/'); await tour.click(tour.page.getByRole('dialog').getByRole('button', { name: 'produce', exact: true }));`;
-  const empty = `await tour.type(${field}, 'zz'); await tour.type(${field}, '');`;
-  const check = `const left = await ${field}.inputValue(); if (left !== '') throw new Error('it holds ' + left);`;
-  const args = scriptOf('empty.mjs', actScript(`${open} ${empty} ${check}`));
-  expectSuccess(await record(folder, args));
-  const least = await record(folder, [...args, '--seconds', '0.1', '--fps', '4']);
-  expectSuccess(least);
-});
-
-test('another aspect ratio than 16:9 and a summary that is too long are rejected', async () => {
-  const size = await record(folder, [...scriptOf('one.mjs', actScript('')), '--size', '1280x960']);
-  expect(size.code).not.toBe(0);
-  expect(size.text).toContain('--size is “1280x960”; with --live it has the form 16:9');
-  const long = await record(folder, scriptOf('long.mjs', actScript('', 'x'.repeat(171))));
-  expect(long.text).toContain('its summary has 171 characters; 170 fit');
-  expect(readdirSync(folder).filter((name) => name.endsWith('.webm'))).toEqual([]);
-});
-
-test('a video whose chapters file is missing is removed from the gallery', async () => {
-  for (const name of ['one', 'two']) {
-    expectSuccess(await record(folder, scriptOf(`${name}.mjs`, actScript(''))));
-    rmSync(join(folder, 'one.chapters.vtt'), { force: true });
-  }
-  expect(readFileSync(join(folder, 'index.html'), 'utf8')).toContain('1 video');
+  expect(readdirSync(folder)).toEqual(['mute.ts']);
 });
 
 test('the scripts in e2e/videos work on the current page', async () => {

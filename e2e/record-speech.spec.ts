@@ -2,13 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expectSuccess, record } from './recorder';
 import { expect, test } from './simulator-page';
-
-// `node scripts/setup.mjs --speech` installs espeak-ng, ffmpeg and ffprobe.
-test.skip(({ browserName }) => browserName !== 'chromium', 'the recorder brings its own Chromium');
-test.use({ trace: 'off' });
-test.describe.configure({ mode: 'default' });
 
 const SMALL = ['--size', '320x180', '--fps', '3'];
 const LESSON = {
@@ -71,27 +67,36 @@ function expectInSync(id: string, format: string): { seconds: number; text: stri
   );
 }
 
-for (const format of ['webm', 'mp4']) {
-  test(`a talk as ${format} speaks its slides and its lesson`, async () => {
-    const items = [
-      { slide: 'title', heading: 'Welcome' },
-      { modelId: 'minikafka', scenarioId: LESSON.id, beat: 'start' },
-      { slide: 'summary', heading: 'Remember', text: 'Use acks=all.' },
-    ];
-    const talk = saved('talk.json', { title: 'A talk', items, lessons: [LESSON] });
-    const voice = ['--voice', 'espeak-ng --stdin -w {out}'];
-    expectSuccess(await record(out, [talk, '--join', '--format', format, ...voice, ...SMALL]));
-    expect(expectInSync('talk.playlist', format).map(({ text }) => text)).toEqual([
-      'Welcome.',
-      'The ISR is full.',
-      'Remember.',
-      'Use acks=all.',
-    ]);
-    expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toMatch(
-      /^0:00 Welcome · .* · Remember\n$/,
-    );
-  });
-}
+test('a talk is one MP4 that speaks its slides and its lesson, and plays in the gallery', async ({
+  page,
+}) => {
+  const items = [
+    { slide: 'title', heading: 'Welcome' },
+    { modelId: 'minikafka', scenarioId: LESSON.id, beat: 'start' },
+    { slide: 'summary', heading: 'Remember', text: 'Use acks=all.' },
+  ];
+  const talk = saved('talk.json', { title: 'A talk', items, lessons: [LESSON] });
+  const voice = ['--voice', 'espeak-ng --stdin -w {out}'];
+  expectSuccess(await record(out, [talk, '--join', '--format', 'mp4', ...voice, ...SMALL]));
+  expect(expectInSync('talk.playlist', 'mp4').map(({ text }) => text)).toEqual([
+    'Welcome.',
+    'The ISR is full.',
+    'Remember.',
+    'Use acks=all.',
+  ]);
+  expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toMatch(
+    /^0:00 Welcome · .* · Remember\n$/,
+  );
+  const file = readFileSync(join(out, 'talk.playlist.mp4'), 'latin1');
+  expect(file.match(/ftyp|moov|mp4a|mdat/g)?.slice(0, 4)).toEqual(['ftyp', 'moov', 'mp4a', 'mdat']);
+
+  await page.goto(pathToFileURL(join(out, 'index.html')).href);
+  const listed = page.getByRole('article', { name: 'A talk' });
+  await expect(listed.getByRole('button')).toHaveText(['Welcome', /\S/, 'Remember']);
+  await listed.getByRole('button').last().click();
+  const seconds = listed.locator('video').evaluate((video: HTMLVideoElement) => video.currentTime);
+  expect(await seconds).toBeGreaterThan(1);
+});
 
 test('recordings are named in the script, reported if missing, and read as people save them', async () => {
   const args = [

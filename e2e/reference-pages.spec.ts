@@ -1,10 +1,6 @@
 import { violationsInBothThemes } from './axe';
-import { goBack } from './history';
-import { preventFirefoxFullscreen } from './presentation';
 import { isFullScreen } from './shared-page';
 import { expect, test, type SimulatorPage } from './simulator-page';
-
-test.beforeEach(preventFirefoxFullscreen);
 
 const PAGES = [
   ['#/kips', 'What each KIP changed'],
@@ -42,11 +38,11 @@ test('each reference page opens by URL and by link, is accessible, and Back retu
     await expect(heading).toHaveText(title);
     await expect(heading).toBeFocused();
     expect(new URL(page.url()).hash).toBe(hash);
-    await goBack(page);
+    await page.goBack();
     await expect(heading).toHaveText('Look something up');
-    await goBack(page);
+    await page.goBack();
     await expect(heading).toContainText('Learn');
-    await goBack(page);
+    await page.goBack();
     await expect(simulator.title).toContainText('A lagging follower is removed');
     await simulator.idle();
     expect(await simulator.frame()).toBe(frame);
@@ -60,7 +56,7 @@ test('reference pages lead to runs and back', async ({ simulator, page, browserN
     await expect(simulator.page.getByRole('heading', { level: 1 })).toHaveText(
       'What each KIP changed',
     );
-    await goBack(simulator.page);
+    await simulator.page.goBack();
     await simulator.idle();
     await expect(simulator.title).toContainText('A lagging follower is removed');
   });
@@ -93,7 +89,7 @@ test('reference pages lead to runs and back', async ({ simulator, page, browserN
     await simulator.idle();
     await expect(simulator.title).toContainText('A lagging follower is removed');
     await expect(simulator.captionText).toContainText('The controller’s response arrives');
-    await goBack(page);
+    await page.goBack();
     await expect(link).toBeFocused();
     await expect(link).toBeInViewport();
   });

@@ -1,9 +1,6 @@
 import type { Page } from '@playwright/test';
-import { goBack } from './history';
-import { openPresenterWindow, present, preventFirefoxFullscreen } from './presentation';
+import { openPresenterWindow, present } from './presentation';
 import { expect, test, type SimulatorPage } from './simulator-page';
-
-test.beforeEach(preventFirefoxFullscreen);
 
 const stepNumber = (page: Page) => page.getByTestId('step-number');
 
@@ -64,7 +61,7 @@ test('a question stays open through a clicker’s other buttons and every reload
 
   await test.step('Back returns from a page to the question', async () => {
     await simulator.open('#/teach');
-    await goBack(page);
+    await page.goBack();
     await expectOpenQuestion();
   });
 

@@ -1,5 +1,4 @@
 import { violationsInBothThemes } from './axe';
-import { goBack } from './history';
 import { expect, test } from './simulator-page';
 
 test('Why links to the rule by name, and Back returns to the frame', async ({ simulator }) => {
@@ -19,7 +18,7 @@ test('Why links to the rule by name, and Back returns to the frame', async ({ si
   await expect(heading.locator('..')).toContainText('Partition.maybeShrinkIsr');
   expect(await violationsInBothThemes(page)).toEqual([]);
 
-  await goBack(page);
+  await page.goBack();
   await simulator.idle();
   expect(await simulator.frame()).toBe(frame);
 

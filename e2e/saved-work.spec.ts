@@ -1,4 +1,3 @@
-import { clicksIn } from './double-click';
 import { doHomework, homeworkHash } from './homework';
 import { savedFile } from './saved-file';
 import { expect, SimulatorPage, test } from './simulator-page';
@@ -20,7 +19,7 @@ test('a second tab follows homework and talks', async ({ page, context, browserN
   await expect(stored).toHaveCount(0);
 
   await page.goto('#/teach');
-  await page.getByRole('button', { name: 'New talk' }).click({ clickCount: clicksIn(browserName) });
+  await page.getByRole('button', { name: 'New talk' }).click({ clickCount: 2 });
   await expect(page).toHaveURL(/#\/kafka\/my-/);
   // Every page of a headless browser has the focus all the time.
   await other.evaluate(() => dispatchEvent(new Event('focus')));

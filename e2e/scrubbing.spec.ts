@@ -81,7 +81,6 @@ test('a finger drags a lesson and leaves it within a wait, without a request for
   page,
   browserName,
 }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium’s protocol can drag by touch');
   const { x, y, width } = await openWait(simulator);
   await page.evaluate(
     () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))),

@@ -5,6 +5,7 @@ import { serveFolder } from '#hosts/cli/static-server';
 import { editorOf } from './editor';
 import { audienceCaption } from './presentation';
 import { expect, test } from './simulator-page';
+import { keptForOfflineUse } from './static-host';
 
 // The updates must get past the service worker.
 test.use({ serviceWorkers: 'allow' });
@@ -32,7 +33,7 @@ test('a served lesson follows each save at the same step, and outlasts a mistake
     await simulator.idle();
     await simulator.press('PageDown');
     await expect(simulator.captionText).toContainText('The first wording.');
-    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await keptForOfflineUse(page);
     let loads = 0;
     page.on('load', () => (loads += 1));
 

@@ -1,6 +1,5 @@
 import { violationsInBothThemes } from './axe';
 import { emptyProfile } from './blank-page';
-import { goTo } from './history';
 import { sharedLink } from './shared-link';
 import { expect, test } from './simulator-page';
 

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test as base } from './base-test';
 import { TAB_OF } from '#app/testing/folded-panels';
-import { goTo } from './history';
+import { goTo } from './go-to';
 import { INSECURE_HOST } from './insecure-host';
 import { reduceMotionInFirefox, setAnimation } from './motion';
 import { SharedPage } from './shared-page';

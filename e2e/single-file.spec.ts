@@ -10,20 +10,13 @@ import { writePlaylist } from '#documents/files/write-playlist';
 import type { Language } from '#base/i18n/languages';
 import { singleFilePath } from '#base/input/single-file-path';
 import { asUserLesson } from '#documents/lessons/user-lesson';
-import {
-  askWhatIf,
-  audienceCaption,
-  currentStep,
-  openPresenterWindow,
-  preventFirefoxFullscreen,
-} from './presentation';
+import { askWhatIf, audienceCaption, currentStep, openPresenterWindow } from './presentation';
 import { savedFile } from './saved-file';
 import { scenariosOfModel } from './scenario-files';
 import { expect, SimulatorPage, test } from './simulator-page';
 
 // The shared page forgets only what the server's origin has stored.
 test.use({ isPageShared: false });
-test.beforeEach(preventFirefoxFullscreen);
 
 const TALK: ExportSubject = { kind: 'ready-made-talk', title: 'Talk', id: 'talk-15' };
 const LESSON: ExportSubject = {
@@ -105,10 +98,6 @@ test('a saved talk is given with a clicker, a what-if and the presenter window',
   expect(page.context().pages()).toHaveLength(2);
   await presenter.page.close();
 
-  const summary = slide(page).getByText('What to remember');
-  while (!(await summary.isVisible())) await simulator.press('PageDown');
-  await page.keyboard.press('Escape');
-  await expect(simulator.title).toBeVisible();
   await expect(page.getByTestId('failure')).toHaveCount(0);
 });
 

@@ -5,7 +5,6 @@ import { PNG } from 'pngjs';
 import * as limits from '#base/limits';
 import type { PlaylistSlide } from '#documents/lessons/playlist';
 import { violations, violationsInBothThemes } from './axe';
-import { isFirefox } from './history';
 import { INSECURE_HOST } from './insecure-host';
 import { openHandout } from './open-handout';
 import { expect, test, SimulatorPage } from './simulator-page';

@@ -23,7 +23,6 @@ for (const colorScheme of ['dark', 'light'] as const) {
       simulator,
       browserName,
     }) => {
-      test.skip(browserName === 'firefox', 'its media cannot be emulated');
       const { page } = simulator;
       await page.addInitScript(() => {
         window.print = () => {

@@ -4,7 +4,6 @@ import { expect, test, type SimulatorPage } from './simulator-page';
 import { walkStage } from './stage-walk';
 
 // A trace of hundreds of frames takes longer than the frames.
-test.use({ trace: 'off' });
 
 /** What the accessible description of the stage must contain if a scenario's check holds. */
 function expectedPhrases(expected: Expectation): readonly RegExp[] {

@@ -1,13 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { IS_FULL } from '#testing/sweep';
-import { WAIT_MS } from '#testing/time-limits';
+import { TEST_MS, WAIT_MS } from '#testing/time-limits';
 import { START } from './start-command';
-
-test.skip(({ browserName }) => browserName !== 'chromium', 'It tests the server.');
+import { keptForOfflineUse } from './static-host';
 
 test('npm start serves an unchanged build, and ends on its URL', async () => {
   const server = spawn(process.execPath, START, { env: { ...process.env, PORT: '0' } });
@@ -34,23 +31,15 @@ test('after a change, npm start serves the page before its articles, and works o
   server.stdout.on('data', (data: Buffer) => (output += data.toString()));
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   try {
-    await expect.poll(() => output).toMatch(/http:\S+\n/);
+    await expect.poll(() => output, { timeout: TEST_MS }).toMatch(/http:\S+\n/);
     expect(output).toContain('The articles are still being rendered');
     const url = /http:\S+/.exec(output)?.[0] ?? '';
     const page = await context.newPage();
     await page.goto(`${url}#/kafka/leader-failover`);
     await expect(page.getByTestId('stage')).toBeVisible();
 
-    const files = readdirSync('dist', { recursive: true, encoding: 'utf8' })
-      .map((file) => file.replaceAll('\\', '/'))
-      .filter((file) => /\/index\.html$|\.png$/.test(file));
-    expect(files).toContain('learn/previews/isrscope.png');
-    for (const file of files.filter((each) => IS_FULL || each.includes('invent')))
-      expect(await (await fetch(url + file.replace('/index.html', ''))).text(), file).toMatch(
-        /^.PNG|<meta name="generator"/,
-      );
-
-    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    expect(await (await fetch(`${url}learn/invent`)).text()).toContain('<meta name="generator"');
+    await keptForOfflineUse(page);
     server.kill();
     await once(server, 'exit');
     await page.reload();

@@ -2,8 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import type { Page } from '@playwright/test';
 import { preview } from 'vite';
-import { INSECURE_HOST } from './insecure-host';
+import { TEST_MS } from '#testing/time-limits';
 import { cheapResponses } from './preview.config';
 
 /** A static host below a path of its own, whose files can be replaced as a new release replaces them. */
@@ -42,7 +43,7 @@ export async function staticHost(path: string, quirks: Quirks = {}): Promise<Sta
     base: path,
     logLevel: 'error',
     build: { outDir: folder },
-    preview: { host: '127.0.0.1', port: 0, allowedHosts: [INSECURE_HOST] },
+    preview: { host: '127.0.0.1', port: 0 },
     plugins: [
       cheapResponses,
       {
@@ -94,6 +95,13 @@ export async function staticHost(path: string, quirks: Quirks = {}): Promise<Sta
       rmSync(folder, { recursive: true, force: true });
     },
   };
+}
+
+/** Waits until the service worker has fetched the whole site, and controls the page. */
+export async function keptForOfflineUse(page: Page): Promise<void> {
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, {
+    timeout: TEST_MS,
+  });
 }
 
 function altered(html: string): string {

@@ -6,11 +6,8 @@ import {
   currentStep,
   openPresenterWindow,
   present,
-  preventFirefoxFullscreen,
 } from './presentation';
 import { expect, test } from './simulator-page';
-
-test.beforeEach(preventFirefoxFullscreen);
 
 test('with one screen, a what-if ends on its causes, and no way out leaves it on screen', async ({
   simulator,

@@ -1,12 +1,9 @@
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { TEST_MS } from '#testing/time-limits';
 import { violations } from './axe';
 import { expectProgressOfEncodedFrames, watchProgress } from './export-progress';
 import { expect, test, type SimulatorPage } from './simulator-page';
-
-test.skip(
-  ({ browserName }) => browserName !== 'chromium',
-  'other encoders are slow; drawing is the same',
-);
 
 /** Opens the dialog at a frame. */
 async function dialogAt(simulator: SimulatorPage, hash: string): Promise<Locator> {
@@ -149,6 +146,7 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   const planned = (await dialog.getByTestId('export-plan').textContent()) ?? '';
   await dialog.getByRole('button', { name: 'Export' }).click();
   const save = dialog.getByRole('link', { name: 'Save video' });
+  await save.waitFor({ timeout: TEST_MS });
   await expect(save).toBeFocused();
   await expectProgressOfEncodedFrames(page);
   const { duration } = await played(page, 0);
@@ -188,7 +186,25 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   expect(await differing(page, png, other)).toBeGreaterThan(0.006);
 });
 
-test('an MP4 that falls back to VP9 says so', async ({ simulator, page }) => {
+test('an MP4 has H.264, and one that falls back to VP9 says so', async ({ simulator, page }) => {
+  const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/append');
+  await dialog.getByRole('radio', { name: 'GIF' }).check();
+  await expect(dialog.getByLabel('Last step')).toHaveValue('append');
+  await dialog.getByRole('radio', { name: 'MP4' }).check();
+  await choose(dialog, '360', 'append');
+  await dialog.getByLabel('Speed').selectOption('4');
+  await dialog.getByLabel('The stage alone').check();
+  await dialog.getByRole('button', { name: 'Export' }).click();
+  const save = dialog.getByRole('link', { name: 'Save video' });
+  const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
+  expect(download.suggestedFilename()).toBe('shrink-recover-fence.append.stage.mp4');
+  expect((await played(page, 0)).size).toEqual([640, 270]);
+  // ISO/IEC 14496-15: a version, the profile, two more bytes, reserved bits, and then the parameter set with that profile.
+  const file = readFileSync(await download.path());
+  const header = file.subarray(file.indexOf('avcC') + 4);
+  expect([...header.subarray(4, 6)]).toEqual([0xff, 0xe1]);
+  expect([header.readUInt8(8) & 0x1f, header[9]]).toEqual([7, header[1]]);
+
   // The dialog finds H.264 at 720p, but the worker does not at the chosen size.
   await page.route('**/encoder.worker-*.js', async (route) => {
     const response = await route.fetch();
@@ -198,11 +214,9 @@ test('an MP4 that falls back to VP9 says so', async ({ simulator, page }) => {
     }`;
     await route.fulfill({ response, body: withoutH264 + (await response.text()) });
   });
-  const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/9');
-  await choose(dialog, '360', 'append');
-  await dialog.getByRole('radio', { name: 'MP4' }).check();
+  await dialog.getByRole('button', { name: 'Export another' }).click();
   await dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(dialog.getByRole('link', { name: 'Save video' })).toBeVisible();
+  await expect(save).toBeVisible();
   await expect(dialog).toContainText('the video is VP9');
 });
 
@@ -282,18 +296,4 @@ test('an invalid export is rejected, and a cancelled one leaves nothing behind',
     await page.keyboard.press('v');
     await expect(dialog.getByLabel('Size')).toHaveValue('360');
   });
-});
-
-test('a GIF of the current step can show the stage alone', async ({ simulator }) => {
-  const dialog = await dialogAt(simulator, '#/minikafka/shrink-recover-fence/append');
-  await dialog.getByRole('radio', { name: 'GIF' }).check();
-  await expect(dialog.getByLabel('Last step')).toHaveValue('append');
-  await dialog.getByLabel('The stage alone').check();
-  await dialog.getByRole('button', { name: 'Export' }).click();
-  await expect(dialog.getByRole('link', { name: 'Save GIF' })).toHaveAttribute(
-    'download',
-    'shrink-recover-fence.append.stage.gif',
-  );
-  await expect(dialog.getByRole('img')).toHaveJSProperty('naturalWidth', 1280);
-  await expect(dialog.getByRole('img')).toHaveJSProperty('naturalHeight', 540);
 });

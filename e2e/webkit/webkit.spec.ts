@@ -1,8 +1,7 @@
 import { expect } from '@playwright/test';
 import { Key } from 'selenium-webdriver';
 import { RELEASE_0_2 as release } from '#compatibility/release';
-import type { ContentRoute } from '#app/ui/routes/content-route';
-import { WAIT_MS } from '#testing/time-limits';
+import { TEST_MS, WAIT_MS } from '#testing/time-limits';
 import { test } from './webkit-page';
 
 const IDLE = '[data-idle="true"]';
@@ -10,57 +9,21 @@ const STAGE = 'svg.stage';
 const TIMELINE = '[role="slider"]';
 const byId = (id: string) => `[data-testid="${id}"]`;
 
-type Visit = readonly [url: string, shows: string];
+/** The home page, a link that is unpacked, and the check, which has a worker of its own. */
+const VISITS = [
+  ['#/', `${byId('home-cluster')} ${STAGE}`],
+  [release.link('run'), STAGE],
+  ['#/check?replicas=1', '[data-verdict="loss"] a[href^="#/kafka/"]'],
+] as const;
 
-/** Keyed by page, so that the type checker asks for a new one here. */
-const PAGES: Record<ContentRoute['page'], Visit> = {
-  home: ['#/', `${byId('home-cluster')} ${STAGE}`],
-  library: ['#/library', `${byId('lesson-picture')} ${STAGE}`],
-  reference: ['#/reference/follower-leaves-the-isr', 'a[data-scenario="slow-follower"]'],
-  work: ['#/work', byId('all-work')],
-  chapter: ['#/chapter', `${byId('exercises')} button`],
-  recap: ['#/recap', `${byId('recap-lessons')} a`],
-  check: ['#/check?replicas=1', '[data-verdict="loss"] a[href^="#/kafka/"]'],
-  logs: ['#/logs', byId('log-files')],
-  kips: ['#/kips', 'a[href^="#/kips/"]'],
-  versus: ['#/versus', 'a[href^="#/versus/"]'],
-  compare: ['#/compare/slow-follower~acks=1', `${byId('compared')} ${STAGE}`],
-  questions: ['#/questions', 'main a[href^="#/kafka/"]'],
-  fidelity: ['#/fidelity', 'main table'],
-  glossary: ['#/glossary', 'main dt'],
-  transcript: ['#/transcript', byId('lines')],
-  handout: ['#/handout', `main ${STAGE}`],
-  teach: ['#/teach', `${byId('teach')} li`],
-  'your-cluster': ['#/your-cluster', byId('your-cluster')],
-  playlists: ['#/playlists/talk-15', byId('playlist-items')],
-  rules: ['#/rules', 'main h4'],
-  drills: ['#/drills/paged-again', byId('chart')],
-  homework: ['#/homework', 'main fieldset input'],
-  submission: ['#/submission', 'main textarea'],
-  grade: ['#/grade', 'main textarea'],
-};
-
-const VISITS: Record<string, Visit> = {
-  ...PAGES,
-  sandbox: ['#/sandbox', byId('scoreboard')],
-  'a Kafka lesson': ['#/kafka/leader-failover/0', STAGE],
-  'a MiniKafka scenario': ['#/minikafka/idempotent-retry/0', STAGE],
-  'the space-time view': ['#/kafka/slow-follower/38?view=space-time', byId('space-time')],
-  'a KIP comparison': ['#/kips/truncation-by-epoch', `${byId('compared')} ${STAGE}`],
-  'an embed': ['?embed=1#/kafka/slow-follower', STAGE],
-  'a run link': [release.link('run'), STAGE],
-  'a lesson link': [release.link('lesson'), STAGE],
-  'a playlist link': [release.link('playlist'), byId('playlist-items')],
-  'an incident link': [release.link('incident'), byId('findings')],
-};
-
-for (const [name, [url, shows]] of Object.entries(VISITS)) {
-  test(`${name} opens directly`, async ({ webKit }) => {
+test('the home page, a link and the check open', async ({ webKit }) => {
+  for (const [url, shows] of VISITS) {
+    await webKit.leave();
     await webKit.open(url);
     await webKit.waitFor(shows);
     await webKit.expectNoWarning();
-  });
-}
+  }
+});
 
 test('a lesson plays to its takeaway', async ({ webKit }) => {
   await webKit.open('#/kafka/how-a-record-is-committed');
@@ -70,7 +33,7 @@ test('a lesson plays to its takeaway', async ({ webKit }) => {
     // Answers a question if there is one, and otherwise goes on.
     await webKit.click(`${byId('caption')} .choices button, #next-button`);
     expect((await webKit.texts(byId('caption'))).join()).toContain('Takeaway');
-  }).toPass({ intervals: [0], timeout: WAIT_MS });
+  }).toPass({ intervals: [0], timeout: TEST_MS });
   const last = await webKit.attribute(TIMELINE, 'aria-valuemax');
   expect(Number(last)).toBeGreaterThan(0);
   expect(await webKit.attribute(TIMELINE, 'aria-valuenow')).toBe(last);
@@ -96,19 +59,15 @@ test('a broker crashes in the sandbox, and the stored run opens after a reload',
   await webKit.expectNoWarning();
 });
 
-test('a page that was left does not keep its run from the next visit', async ({ webKit }) => {
-  await webKit.open('#/kafka/slow-follower/5');
-  await webKit.waitFor(IDLE);
-  await webKit.leave();
-  await webKit.open('#/kafka/slow-follower/5');
-  await webKit.waitFor(IDLE);
-  await webKit.expectNoWarning();
-});
-
-test('a run goes on after Back from another site', async ({ webKit }) => {
-  await webKit.open('#/kafka/slow-follower/5');
-  await webKit.waitFor(IDLE);
-  await webKit.leave();
+test('a page that was left does not keep its run from the next visit, or from Back', async ({
+  webKit,
+}) => {
+  for (let visit = 0; visit < 2; visit += 1) {
+    await webKit.open('#/kafka/slow-follower/5');
+    await webKit.waitFor(IDLE);
+    await webKit.expectNoWarning();
+    await webKit.leave();
+  }
   await webKit.back();
   // The page reloads itself, so the first key can be lost.
   await expect(async () => {

@@ -1,5 +1,5 @@
-import { boxOf } from './box-of';
-import { expect, test } from './simulator-page';
+import { boxOf } from '../box-of';
+import { expect, test } from '../simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
