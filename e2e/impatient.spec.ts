@@ -9,7 +9,7 @@ import { expect, test } from './simulator-page';
 const ROUND = 40;
 
 /** The only errors that these actions can deserve. */
-const OWN_MISTAKES = /no command to (undo|redo)|fault cannot be changed/i;
+const OWN_MISTAKES = /no command to (undo|redo)|fault cannot be changed|has no submission link/i;
 /** These are never deserved, whatever sentence they are part of. */
 const INTERNAL = /is not a frame|no run is open|no fault at position/;
 
