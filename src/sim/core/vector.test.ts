@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '#testing/random-cases';
 import {
   append,
   at,
@@ -58,7 +59,7 @@ describe('vector', () => {
           expect(at(vector, index)).toBe(element);
         });
       }),
-      { numRuns: 30 },
+      { numRuns: caseCount(30) },
     );
   });
 

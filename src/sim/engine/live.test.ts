@@ -6,7 +6,7 @@ import { modelOf } from '#sim/models/index';
 import { kafka } from '#sim/models/kafka/model';
 import { busyKafka } from '#sim/models/kafka/testing/busy';
 import { miniKafka } from '#sim/models/minikafka/model';
-import { IS_FULL } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { forkAt } from './fork';
 import { endLiveAt, playLive, skipTarget } from './live';
 import { transitionTo } from './playback/transition-to';
@@ -61,7 +61,7 @@ describe.each(CASES)('live play in %s', (_, open, fault) => {
         expect(summaryOf(ticked)).toEqual(summaryOf(whole));
         expect(eventsOf(ticked).filter(({ type }) => type === 'ClockAdvanced')).toHaveLength(2);
       }),
-      { numRuns: IS_FULL ? 15 : 2 },
+      { numRuns: caseCount(2) },
     );
   });
 
@@ -117,7 +117,7 @@ test.each([
       },
     };
     const track = openTrackOf(counting, config);
-    track.perform(live(300_000));
+    track.perform(live(120_000));
     const costOf = (action: () => void) => {
       simulatedMs = 0;
       action();

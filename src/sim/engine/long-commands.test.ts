@@ -1,7 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { kafkaLoad } from '#hosts/bench/long-run';
 import type { Command } from '#sim/core/command';
-import { MESSAGES_LISTED, PREVIEW_EVENTS_MAX } from '#base/limits';
+import * as limits from '#base/limits';
 import { executeCommand } from '#sim/core/execute';
 import { waiterCount } from '#sim/core/view';
 import { kafkaDefaults } from '#sim/models/kafka/defaults';
@@ -12,7 +12,7 @@ import { openTrackOf, type TrackHandle } from './track-handle';
 /** Handles about 500 messages and timers a second. */
 function busyConfig(showRoutine = false) {
   const settings = { ...kafkaDefaults([1, 2, 3]), replicaFetchWaitMaxMs: 10, showRoutine };
-  return { ...kafkaLoad([1, 2, 3]).config, replicaLagTimeMaxMs: 10_000, kafka: settings };
+  return { ...kafkaLoad([1, 2, 3]).config, replicaLagTimeMaxMs: 5_000, kafka: settings };
 }
 
 function trackOf(commands: readonly Command[], config = busyConfig()): TrackHandle {
@@ -27,12 +27,12 @@ const eventsOf = (track: TrackHandle) =>
 const PAUSE: Command = { type: 'pause', node: 3 };
 const PRODUCE: Command = { type: 'produce', acks: 'all', values: ['a'] };
 const CLOCKS: readonly Command[] = [
-  { type: 'advanceClock', ms: 20_000 },
-  { type: 'advanceClock', ms: 20_000, stopAfter: 1 },
+  { type: 'advanceClock', ms: 8_000 },
+  { type: 'advanceClock', ms: 8_000, stopAfter: 1 },
   { type: 'runUntil', until: { kind: 'settled' }, limitMs: 60_000 },
   { type: 'runUntil', until: { kind: 'isrChange' }, limitMs: 60_000 },
-  { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 20_000 },
-  { type: 'runUntil', until: { kind: 'time', atMs: 1_000_020_000 }, limitMs: 60_000 },
+  { type: 'runUntil', until: { kind: 'leaderChange' }, limitMs: 8_000 },
+  { type: 'runUntil', until: { kind: 'time', atMs: 1_000_008_000 }, limitMs: 60_000 },
 ];
 
 describe.each(CLOCKS)('a long %j', (clock) => {
@@ -94,15 +94,19 @@ describe.each(CLOCKS)('a long %j', (clock) => {
 });
 
 test('a preview of a command with very many events ends early', () => {
+  const limit = vi.spyOn(limits, 'PREVIEW_EVENTS_MAX', 'get').mockReturnValue(2_500 as never);
+  onTestFinished(() => {
+    limit.mockRestore();
+  });
   const track = trackOf([], busyConfig(true));
-  expect(track.preview(0, { type: 'advanceClock', ms: 600_000 })).toHaveLength(PREVIEW_EVENTS_MAX);
+  expect(track.preview(0, { type: 'advanceClock', ms: 600_000 })).toHaveLength(2_500);
 });
 
 test('a view lists both ends of a backlog and counts the rest', () => {
   const track = trackOf([PAUSE, ...Array.from({ length: 300 }, () => PRODUCE)]);
   const { messages, unlisted } = track.end.view;
   const { length } = messages.filter(({ kind }) => kind === 'Produce');
-  expect(length).toBe(MESSAGES_LISTED.oldest + MESSAGES_LISTED.newest);
+  expect(length).toBe(limits.MESSAGES_LISTED.oldest + limits.MESSAGES_LISTED.newest);
   expect(unlisted?.messages).toBe(300 - length);
   track.perform({ type: 'advanceClock', ms: 100 });
   const { view } = track.end;

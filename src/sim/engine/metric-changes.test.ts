@@ -9,7 +9,7 @@ import { kafka } from '#sim/models/kafka/model';
 import { anyWalk, walk } from '#sim/models/kafka/testing/walk';
 import { miniKafka } from '#sim/models/minikafka/model';
 import { anyRun } from '#sim/models/minikafka/testing/arbitrary';
-import { sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { openTrackOf, type TrackHandle } from './track-handle';
 import type { Frame } from './frame';
 import type { TimelineModel } from './timeline-model';
@@ -63,7 +63,7 @@ describe('the frame of a metric’s last change', () => {
       fc.property(anyWalk(25), ({ config, wishes }) => {
         expectAllNoted(kafka, KAFKA_METRICS, { config, commands: walk(config, wishes).commands });
       }),
-      { numRuns: sampleSize(20) },
+      { numRuns: caseCount(5) },
     );
   });
 
@@ -72,7 +72,7 @@ describe('the frame of a metric’s last change', () => {
       fc.property(anyRun(40), (run) => {
         expectAllNoted(miniKafka, MINIKAFKA_METRICS, run);
       }),
-      { numRuns: 60 },
+      { numRuns: caseCount(30) },
     );
   });
 

@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { describe, expect, test, vi } from 'vitest';
 import type { Command } from '#sim/core/command';
 import { kafkaDefaults } from '#sim/models/kafka/defaults';
@@ -6,7 +7,6 @@ import { openTrack } from '#sim/models/load';
 import { miniKafka } from '#sim/models/minikafka/model';
 import { MINIKAFKA_LOAD } from '#hosts/bench/long-run';
 import { kafka } from '#sim/models/kafka/model';
-import { IS_FULL } from '#testing/sweep';
 import { appendCommand, createTrack, framesBetween } from './track';
 import { openTrackOf, type TrackHandle } from './track-handle';
 
@@ -39,7 +39,7 @@ describe('a track handle', () => {
     expect(track.frame(track.frameCount - 1).event.type).toBe('ClockAdvanced');
   });
 
-  test.each([0, 1, 15, 16, 17, ...(IS_FULL ? [128, 149, 150] : [])])(
+  test.each([0, 1, 15, 16, 17, 128, 149, 150])(
     'cut after command %i is the run that ended there',
     (commandNumber) => {
       const cut = run(150).upTo(commandNumber);
@@ -50,7 +50,8 @@ describe('a track handle', () => {
       expect(cut.commands).toEqual(short.commands);
       cut.perform(MINIKAFKA_LOAD.command(commandNumber));
       short.perform(MINIKAFKA_LOAD.command(commandNumber));
-      expect(allFrames(cut)).toEqual(allFrames(short));
+      // Node compares this many frames many times as fast as `toEqual` does.
+      deepStrictEqual(allFrames(cut), allFrames(short));
     },
   );
 

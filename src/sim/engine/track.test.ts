@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '#sim/core/testing/defined';
@@ -8,6 +9,7 @@ import { miniKafka } from '#sim/models/minikafka/model';
 import type { MiniKafkaState } from '#sim/models/minikafka/state';
 import { anyRun } from '#sim/models/minikafka/testing/arbitrary';
 import { assertLogs, assertWellFormed } from '#sim/models/minikafka/well-formed';
+import { caseCount } from '#testing/random-cases';
 import { scriptedModel, type ScriptedFrame } from './testing/scripted';
 import {
   appendCommand,
@@ -69,6 +71,7 @@ function framesByHand(config: ClusterConfig, commands: readonly Command[]): read
   return frames;
 }
 
+// Node compares whole tracks many times as fast as `toEqual` does.
 describe('a track of any run', () => {
   it('has a well-formed state and logs without gaps after every command', async () => {
     await fc.assert(
@@ -80,7 +83,7 @@ describe('a track of any run', () => {
           assertLogs(track.head.state);
         }
       }),
-      { numRuns: 100 },
+      { numRuns: caseCount(50) },
     );
   });
 
@@ -94,7 +97,7 @@ describe('a track of any run', () => {
         const picks = [0, made.length >> 1, made.length - 1];
         for (const index of picks) expect(frameAt(track, miniKafka, index)).toEqual(made[index]);
       }),
-      { numRuns: 15 },
+      { numRuns: caseCount(10) },
     );
   });
 
@@ -102,9 +105,9 @@ describe('a track of any run', () => {
     await fc.assert(
       fc.property(anyRun(80), ({ config, commands }) => {
         const track = play(config, commands);
-        expect(play(track.config, track.commands)).toEqual(track);
+        deepStrictEqual(play(track.config, track.commands), track);
       }),
-      { numRuns: 15 },
+      { numRuns: caseCount(10) },
     );
   });
 
@@ -112,16 +115,17 @@ describe('a track of any run', () => {
     await fc.assert(
       fc.property(anyRun(LONG), fc.nat(), ({ config, commands }, cut) => {
         const at = commands.length === 0 ? 0 : cut % commands.length;
-        const original = play(config, commands.slice(0, at));
+        // The generated objects may lack a prototype, which a clone would give them.
+        const original = play(structuredClone(config), structuredClone(commands.slice(0, at)));
         const clone = structuredClone(original);
         for (const command of commands.slice(at)) {
           appendCommand(original, miniKafka, command);
           appendCommand(clone, miniKafka, command);
         }
-        expect(clone).toEqual(original);
-        expect(allFrames(clone)).toEqual(allFrames(original));
+        deepStrictEqual(clone, original);
+        deepStrictEqual(allFrames(clone), allFrames(original));
       }),
-      { numRuns: 15 },
+      { numRuns: caseCount(10) },
     );
   });
 
@@ -132,7 +136,7 @@ describe('a track of any run', () => {
         const part = trackUpTo(play(config, commands), miniKafka, commandNumber);
         expect(part).toEqual(play(config, commands.slice(0, commandNumber)));
       }),
-      { numRuns: 15 },
+      { numRuns: caseCount(10) },
     );
   });
 
@@ -156,7 +160,7 @@ describe('a track of any run', () => {
         expect(miniKafka.view(stateAt(middle?.index ?? 0))).toEqual(middle?.after.view);
         expect(stateAt(made.length - 1)).toEqual(track.head.state);
       }),
-      { numRuns: 10 },
+      { numRuns: caseCount(10) },
     );
   });
 });

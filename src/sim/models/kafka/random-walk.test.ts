@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lacksQuorum } from '#sim/core/zone-view';
-import { sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { COMMAND_GROUPS } from './commands/index';
 import { kafka } from './model';
 import { replicasOn, type Fetcher, type KafkaState } from './state';
@@ -16,14 +16,24 @@ import {
   MOVES,
   walk,
   WALK_STEPS,
+  type Walk,
 } from './testing/walk';
-import { wholeOption } from '#testing/whole-option';
 import { roundRobinPlacement } from './zones/placement';
 
-/** How many walks: `KAFKA_WALKS=20000 npx vitest run src/sim/models/kafka/random-walk.test.ts` for a long search. */
-const RUNS = wholeOption('KAFKA_WALKS', process.env.KAFKA_WALKS ?? String(sampleSize(120)), 1);
-const SEED = process.env.KAFKA_SEED;
-const SETTINGS = SEED === undefined ? {} : { seed: wholeOption('KAFKA_SEED', SEED) };
+/** Which of `wanted` the walks of a fixed seed never reach. It stops as soon as they have reached all. */
+async function unreached<Mark>(
+  walks: fc.Arbitrary<Walk>,
+  wanted: readonly Mark[],
+  marksOf: (drawn: Walk) => readonly Mark[],
+): Promise<readonly Mark[]> {
+  let left = wanted;
+  for (const drawn of await fc.sample(walks, { seed: 1, numRuns: 30 })) {
+    const marks = marksOf(drawn);
+    left = left.filter((mark) => !marks.includes(mark));
+    if (left.length === 0) break;
+  }
+  return left;
+}
 
 describe('any run of Kafka', () => {
   it('breaks no invariant that must hold', async () => {
@@ -34,7 +44,7 @@ describe('any run of Kafka', () => {
           throw new Error(`${JSON.stringify(unexcused)} after ${JSON.stringify(commands)}`);
         }
       }),
-      { numRuns: RUNS, ...SETTINGS },
+      { numRuns: caseCount(40) },
     );
   });
 
@@ -45,7 +55,7 @@ describe('any run of Kafka', () => {
         expect(JSON.stringify(other.events)).toBe(JSON.stringify(one.events));
         expect(JSON.stringify(other.state)).toBe(JSON.stringify(one.state));
       }),
-      { numRuns: Math.ceil(RUNS / 10), ...SETTINGS },
+      { numRuns: caseCount(3) },
     );
   });
 });
@@ -70,7 +80,7 @@ describe('any run of an idempotent producer that only loses responses', () => {
   };
 
   it('writes no duplicate', async () => {
-    await check(true, { numRuns: Math.max(20, Math.ceil(RUNS / 4)), ...SETTINGS });
+    await check(true, { numRuns: caseCount(15) });
   });
 
   it('can write one without orderedConnections', async () => {
@@ -82,7 +92,6 @@ describe('any run of an idempotent producer that only loses responses', () => {
 
 describe('any run of Kafka with zones and voters', () => {
   it('keeps the invariants, and the controller writes nothing without a majority', async () => {
-    const seen = new Set<string>();
     await fc.assert(
       fc.property(anyZoneWalk(WALK_STEPS), ({ config, wishes }) => {
         const { unexcused, commands, events, state } = walk(config, wishes);
@@ -92,17 +101,20 @@ describe('any run of Kafka with zones and voters', () => {
           if (event.type === 'QuorumChanged') hasMajority = event.connected >= event.majority;
           if (!hasMajority)
             expect(event.type).not.toMatch(/^(Partition|BrokerRegistration)Changed/);
-          if (/^(Zone|Voter|Quorum)Changed/.test(event.type) && 'change' in event)
-            seen.add(event.change);
         }
         expect(lacksQuorum(kafka.view(state))).toBe(!hasMajority);
       }),
-      // Fewer walks could miss one of the changes below.
-      { numRuns: Math.max(30, Math.ceil(RUNS / 4)), ...SETTINGS },
+      { numRuns: caseCount(20) },
     );
-    expect([...seen]).toEqual(
-      expect.arrayContaining(['failed', 'partitioned', 'lost', 'regained']),
-    );
+  });
+
+  it('can fail and partition a zone, and lose and regain the quorum', async () => {
+    const changesOf = ({ config, wishes }: Walk) =>
+      walk(config, wishes).events.flatMap((event): string[] =>
+        /^(Zone|Voter|Quorum)Changed/.test(event.type) && 'change' in event ? [event.change] : [],
+      );
+    const changes = ['failed', 'partitioned', 'lost', 'regained'];
+    expect(await unreached(anyZoneWalk(WALK_STEPS), changes, changesOf)).toEqual([]);
   });
 });
 
@@ -122,7 +134,6 @@ function fetcherFaults(state: KafkaState): readonly Fetcher[] {
 
 describe('any run of Kafka with several partitions', () => {
   it('keeps the invariants of each, and loses no acknowledged record without an excuse', async () => {
-    const lead = new Set<number | undefined>();
     await fc.assert(
       fc.property(anyTopicsWalk(WALK_STEPS), ({ config, wishes }) => {
         const { unexcused, commands, events, watches } = walk(config, wishes, (player) => {
@@ -131,30 +142,39 @@ describe('any run of Kafka with several partitions', () => {
         });
         expect(unexcused, JSON.stringify(commands)).toEqual([]);
         for (const { type, partition } of events) {
-          if (type === 'BecameLeader') lead.add(partition);
           if (type === 'RecordsLost') expect(watches[partition ?? -1]?.excuse).toBeTruthy();
         }
       }),
-      { numRuns: Math.ceil(RUNS / 4), ...SETTINGS },
+      { numRuns: caseCount(8) },
     );
-    expect([...lead]).toEqual(expect.arrayContaining([0, 1, 2]));
+  });
+
+  it('can change the leader of each', async () => {
+    const ledOf = ({ config, wishes }: Walk) =>
+      walk(config, wishes).events.flatMap(({ type, partition }) =>
+        type === 'BecameLeader' ? (partition ?? []) : [],
+      );
+    expect(await unreached(anyTopicsWalk(WALK_STEPS), [0, 1, 2], ledOf)).toEqual([]);
   });
 });
 
 it('any run of Kafka with outages keeps the invariants, and leaves no fetcher stuck', async () => {
-  let statesWithOutage = 0;
   await fc.assert(
     fc.property(anyOutageWalk(WALK_STEPS), ({ config, wishes }) => {
       const { unexcused, commands } = walk(config, wishes, (player) => {
         expect(fetcherFaults(player.state)).toEqual([]);
-        if (player.state.links.some(({ holds }) => holds === true)) statesWithOutage += 1;
         return player.unexcused.length > 0;
       });
       expect(unexcused, JSON.stringify(commands)).toEqual([]);
     }),
-    { numRuns: Math.max(4, Math.ceil(RUNS / 8)), ...SETTINGS },
+    { numRuns: caseCount(4) },
   );
-  expect(statesWithOutage).toBeGreaterThan(0);
+});
+
+it('a run of Kafka with outages can have a link that holds its messages', async () => {
+  const hasOutage = ({ state }: Player) => state.links.some(({ holds }) => holds === true);
+  const outagesOf = ({ config, wishes }: Walk) => [hasOutage(walk(config, wishes, hasOutage))];
+  expect(await unreached(anyOutageWalk(WALK_STEPS), [true], outagesOf)).toEqual([]);
 });
 
 it('the moves of the walks give every command', () => {

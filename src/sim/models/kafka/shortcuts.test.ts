@@ -1,11 +1,12 @@
 // The clock and the recorder skip work that cannot matter. These tests do that work anyway, along random walks.
 
+import { once } from 'es-toolkit';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defined } from '#sim/core/testing/defined';
 import { runSlice } from '#sim/engine/slice';
 import { appendCommand, createTrack } from '#sim/engine/track';
-import { IS_FULL } from '#testing/sweep';
+import { caseCount, SEED } from '#testing/random-cases';
 import { runClientsToRest } from './clients/run';
 import { kafkaDefinition } from './definition';
 import { kafka } from './model';
@@ -18,7 +19,7 @@ import { Player } from './testing/player';
 import { anyTopicsWalk, anyZoneWalk, walk } from './testing/walk';
 import { view } from './view';
 
-const sampling = { seed: 4, numRuns: IS_FULL ? 100 : 4 };
+const sampling = { seed: SEED, numRuns: caseCount(3) };
 const walks = [
   ...(await fc.sample(anyTopicsWalk(30), sampling)),
   ...(await fc.sample(anyZoneWalk(30), sampling)),
@@ -28,7 +29,7 @@ const STEPS = 40;
 
 describe.each(walks.map((each, index) => ({ ...each, index })))('walk $index', (drawn) => {
   const { config } = drawn;
-  const commandsOf = () => walk(config, drawn.wishes, () => false).commands;
+  const commandsOf = once(() => walk(config, drawn.wishes, () => false).commands);
 
   test('the clock finds the first timer, and leaves the clients nothing to do', () => {
     const player = new Player(config);

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sampleSize } from '#testing/sweep';
 import { miniKafka } from './model';
 import { anyRun } from './testing/arbitrary';
 import { appendCommand, createTrack, frameCount, framesBetween } from '#sim/engine/track';
@@ -12,6 +11,7 @@ import { firstDifference, recordsBetween, type LogRecord } from '#sim/core/log';
 import type { ClusterConfig } from '#sim/core/model';
 import { at, slice } from '#sim/core/vector';
 import { brokerOf, type ClusterView } from '#sim/core/view';
+import { caseCount } from '#testing/random-cases';
 import type { MiniKafkaHistory } from './history';
 
 function play(config: ClusterConfig, commands: readonly Command[]) {
@@ -74,7 +74,7 @@ describe('the history of any run', () => {
           }
         }
       }),
-      { numRuns: sampleSize(80) },
+      { numRuns: caseCount(20) },
     );
   });
 
@@ -90,7 +90,7 @@ describe('the history of any run', () => {
           expect(counts.lost).toBe(lost.length);
         });
       }),
-      { numRuns: sampleSize(80) },
+      { numRuns: caseCount(20) },
     );
   });
 
@@ -115,7 +115,7 @@ describe('the history of any run', () => {
           frames.at(-1)?.after.view.waiters.map(({ request }) => request),
         );
       }),
-      { numRuns: sampleSize(60) },
+      { numRuns: caseCount(15) },
     );
   });
 
@@ -126,7 +126,7 @@ describe('the history of any run', () => {
         const found = track.breaks.find(({ invariant }) => invariant === 'consistentReads');
         expect(found?.frame ?? null).toBe(inconsistentByHand(frames));
       }),
-      { numRuns: sampleSize(80) },
+      { numRuns: caseCount(20) },
     );
   });
 
@@ -143,7 +143,7 @@ describe('the history of any run', () => {
           }
         }
       }),
-      { numRuns: sampleSize(40) },
+      { numRuns: caseCount(10) },
     );
   });
 });

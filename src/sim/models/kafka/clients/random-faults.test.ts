@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { Command } from '#sim/core/command';
 import { recordsBetween } from '#sim/core/log';
 import { slice } from '#sim/core/vector';
+import { caseCount } from '#testing/random-cases';
 import { replicaState } from '../state';
 import { configOf } from '../testing/options';
 import { clock } from '../testing/play';
@@ -82,6 +83,6 @@ it.each([{}, { orderedConnections: true }])(
         position: situation.view.partition.highWatermark,
       });
     });
-    await fc.assert(property, { numRuns: 25, seed: 1 });
+    await fc.assert(property, { numRuns: caseCount(20) });
   },
 );

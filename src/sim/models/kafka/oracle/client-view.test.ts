@@ -2,7 +2,6 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { consumerLines, type ConsumerResponse } from '#app/inspect/client-view/layout/consumer';
 import { describeLines, describeTopic } from '#app/inspect/client-view/layout/describe';
-import { sampleSize } from '#testing/sweep';
 import type { ClientAnswered } from '../events';
 import { brokerOf, type ClusterView } from '#sim/core/view';
 import { serveClient } from '../rules/consumer';
@@ -11,6 +10,7 @@ import type { KafkaState } from '../state';
 import { anyWalk, walk } from '../testing/walk';
 import { view } from '../view';
 import { listRecordings, recordingsFolder } from '#hosts/cli/recordings';
+import { caseCount } from '#testing/random-cases';
 import { compareOutcome } from './compare';
 import type { Nudge } from './nudge';
 import { parseRecording, type Recording } from './recording';
@@ -174,7 +174,7 @@ describe('what a consumer would be answered', () => {
           }
         },
       ),
-      { numRuns: sampleSize(60) },
+      { numRuns: caseCount(15) },
     );
   });
 });

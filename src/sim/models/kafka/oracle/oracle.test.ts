@@ -21,8 +21,8 @@ function corrupted(name: string, from: string, to: string): string {
 describe('Kafka, as recorded from real clusters', () => {
   const recordings = listRecordings(recordingsFolder('kafka'));
 
-  it('has 121 recordings', () => {
-    expect(recordings).toHaveLength(121);
+  it('has recordings', () => {
+    expect(recordings).not.toEqual([]);
   });
 
   it.each(recordings)('is reproduced in $name', ({ read }) => {

@@ -229,12 +229,13 @@ describe.each(CASES)('a run until %s %s', (kind, _, setUp, event, brokers, other
     }
   });
 
-  it.runIf(other !== undefined)('ignores an event about another broker', () => {
-    const run = setUp().then(until(kind, other));
-    const { met, fromMs, toMs } = ended(run);
-    expect([met, toMs - fromMs]).toEqual([false, 60_000]);
-    expect(runEndedSentence(ended(run))).toMatch(new RegExp(`roker ${other}`));
-  });
+  if (other !== undefined)
+    it('ignores an event about another broker', () => {
+      const run = setUp().then(until(kind, other));
+      const { met, fromMs, toMs } = ended(run);
+      expect([met, toMs - fromMs]).toEqual([false, 60_000]);
+      expect(runEndedSentence(ended(run))).toMatch(new RegExp(`roker ${other}`));
+    });
 
   it.each([1, 7])('has the same frames in slices of %i', (size) => {
     const { state } = setUp();

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#testing/random-cases';
 import { placeReplicas } from './placer';
 
 const brokersIn = (racks: readonly (string | undefined)[]) =>
@@ -10,7 +11,6 @@ const anySeed = fc.nat(1_000_000);
 const anySize = fc
   .integer({ min: 1, max: 6 })
   .chain((brokers) => fc.tuple(fc.constant(brokers), fc.integer({ min: 1, max: brokers })));
-const SEEDED = { seed: 1, numRuns: 300 };
 
 test('MP-1: without racks, leaders are balanced, and so are replicas after whole rounds', async () => {
   const property = fc.property(
@@ -31,7 +31,7 @@ test('MP-1: without racks, leaders are balanced, and so are replicas after whole
       if (partitions % size === 0) expect(new Set(countsOf(lists.flat(), size)).size).toBe(1);
     },
   );
-  await fc.assert(property, SEEDED);
+  await fc.assert(property, { numRuns: caseCount(300) });
 });
 
 test('MP-1: a topic starts at any broker, and moves one step along the ring', () => {
@@ -59,7 +59,7 @@ test('MP-2: each partition covers as many racks as it can', async () => {
       }
     },
   );
-  await fc.assert(property, SEEDED);
+  await fc.assert(property, { numRuns: caseCount(300) });
 });
 
 test('MP-2: two brokers that share a rack hold half of the partitions each', () => {

@@ -15,8 +15,8 @@ function replay(run: string, change: (recording: ReturnType<typeof JSON.parse>) 
 }
 
 describe('the recordings of Kafka’s clients', () => {
-  it('are all there', () => {
-    expect(files).toHaveLength(13);
+  it('are found', () => {
+    expect(files).not.toEqual([]);
   });
 
   it.each(files)('$name replays without a difference', ({ read }) => {

@@ -16,14 +16,11 @@ function replayChanged(run: string, pattern: RegExp | string, replacement: strin
 }
 
 describe('the recordings of a cluster', () => {
-  it.each(files)('$name replays without a difference', ({ read }) => {
-    expect(replayClusterRun(parseClusterRecording(read()))).toBeNull();
-  });
-
-  it('are counted by the command line', () => {
+  it('replay without a difference, and are counted by the command line', () => {
     const lines: string[] = [];
-    expect(main(['kafka-cluster'], (line) => lines.push(line))).toBe(0);
-    expect(lines.at(-1)).toBe('8 runs, 8 equal');
+    const code = main(['kafka-cluster'], (line) => lines.push(line));
+    expect(lines).toEqual([`${files.length} runs, ${files.length} equal`]);
+    expect(code).toBe(0);
   });
 });
 
