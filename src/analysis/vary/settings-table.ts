@@ -168,8 +168,9 @@ function partOf(track: TrackHandle, after: CommandNumber): Part {
   return { track, views, commands: track.commands.slice(after) };
 }
 
-function ignoresUncleanSetting({ config }: TrackHandle): boolean {
-  return 'kafka' in config && !config.kafka.behaviour.uncleanElectionSetting;
+function ignoresUncleanSetting({ modelId, config }: TrackHandle): boolean {
+  // A run of MiniKafka may have any value as `kafka`, and ignores it.
+  return modelId === 'kafka' && 'kafka' in config && !config.kafka.behaviour.uncleanElectionSetting;
 }
 
 function alteredValues({ commands }: Part, name: string): readonly number[] {

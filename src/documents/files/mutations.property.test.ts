@@ -2,13 +2,13 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MemoryKeyValue } from '#worker/storage/memory-key-value';
 import { FailingKeyValue, testSimulation } from '#worker/testing/worlds';
+import { caseCount } from '#testing/random-cases';
 import { FileError } from './file-error';
 import type { Kind } from './kinds';
 import { linkCode } from './link-code';
 import { identify, readAs } from './read-file';
 import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from './testing/samples';
 
-const SEED = 20_240;
 const TOKEN = /"(?:[^"\\]|\\.)*"|[\w.]+|\s+|./g;
 const REPLACEMENTS = [
   ...[
@@ -55,7 +55,10 @@ const withOtherBytes = (text: string) =>
     });
 
 /** Opens inputs as the page does, and checks that one which does not open has a message and writes nothing. */
-async function check(inputs: fc.Arbitrary<string | Uint8Array | Promise<string>>, numRuns: number) {
+async function check(
+  inputs: fc.Arbitrary<string | Uint8Array | Promise<string>>,
+  usualCount: number,
+) {
   const store = new FailingKeyValue(new MemoryKeyValue());
   const simulation = testSimulation({ openStore: () => Promise.resolve(store) });
   await simulation.handle({ type: 'importRun', text: EXPORTED_RUN });
@@ -87,7 +90,7 @@ async function check(inputs: fc.Arbitrary<string | Uint8Array | Promise<string>>
       expect(await store.read(runKeys)).toEqual(runKeys.map((key) => values[keys.indexOf(key)]));
     },
   );
-  await fc.assert(property, { seed: SEED, numRuns });
+  await fc.assert(property, { numRuns: caseCount(usualCount) });
   expect(Math.min(counts.opened, counts.rejected)).toBeGreaterThan(0);
 }
 
@@ -107,3 +110,13 @@ test('a playlist link with mutations opens, or is rejected without a change to s
     400,
   );
 });
+
+test.each(['0', 'null', '{}', '"3.6"'])(
+  'a run of MiniKafka opens with the ignored setting kafka: %s',
+  async (value) => {
+    const text = EXPORTED_RUN.replace('"startMs":0', `"startMs":0,"kafka":${value}`);
+    expect(await testSimulation().handle({ type: 'importRun', text })).toMatchObject({
+      type: 'opened',
+    });
+  },
+);
