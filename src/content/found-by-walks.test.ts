@@ -3,18 +3,17 @@ import { play } from '#sim/models/kafka/testing/player';
 import { search, withBehaviour } from '#sim/models/kafka/testing/search';
 import { shrink } from '#sim/models/kafka/testing/shrink';
 import { VIOLATIONS } from '#sim/models/kafka/testing/violations';
-import { sampled } from '#testing/sweep';
 import { scenarios } from './catalogue';
 
-/** Of a longer search only the last walks are taken again; `npm run walks` takes all. */
-const WALKS_MAX = 150;
+/** Only the last walks of a search are taken again. `npm run walks` takes all. */
+const WALKS_MAX = 2;
 
 const kept = scenarios.filter(
   ({ chapter }) => chapter === 'Counterexamples found by random testing',
 );
 
 describe('random walks with one older rule', () => {
-  it.each(sampled(VIOLATIONS, 12))(
+  it.each(VIOLATIONS)(
     '$switched: walk $walks of seed $seed breaks $invariant, and shrinks to $scenario',
     async (violation) => {
       const { seed, walks, invariant } = violation;

@@ -1,14 +1,13 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { MISCONCEPTION_IDS } from '#documents/lessons/misconception-ids';
 import beliefs from '#texts/beliefs';
 import { misconceptionOf } from './misconceptions';
 
-const all = MISCONCEPTION_IDS.map((id) => [id, misconceptionOf(id)] as const);
-
-describe('misconceptions', () => {
-  it('are M01 to M45, in order', () => {
-    const ids = Array.from({ length: 45 }, (_, index) => `M${String(index + 1).padStart(2, '0')}`);
-    expect(all.map(([id]) => id)).toEqual(ids);
-    expect(Object.keys(beliefs())).toEqual(ids);
-  });
+it('every misconception has a belief and its correction, and every belief has an id', () => {
+  for (const id of MISCONCEPTION_IDS) {
+    const { belief, right } = misconceptionOf(id);
+    expect(belief, id).toMatch(/\S/);
+    expect(right, id).toMatch(/\S/);
+  }
+  expect(Object.keys(beliefs())).toEqual(MISCONCEPTION_IDS);
 });

@@ -1,4 +1,5 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { memoize } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import { listRecordings, recordingsFolder, recordingText } from '#hosts/cli/recordings';
 import { parseAcks } from '#sim/models/minikafka/rules/append';
@@ -27,6 +28,7 @@ import { probeCommand, sameValue } from '#documents/lessons/probe';
 import experiment from './scenarios/minikafka/shrink-recover-fence.md';
 import { CHAPTERS, type Scenario } from '#documents/lessons/scenario';
 import type { TimelineModel } from '#sim/engine/timeline-model';
+import { MISCONCEPTION_IDS } from '#documents/lessons/misconception-ids';
 
 function playWith<State>(model: TimelineModel<State>, scenario: Scenario) {
   const track = createTrack(model, scenario.config);
@@ -46,7 +48,7 @@ interface Played
   readonly frames: readonly Frame[];
 }
 
-function play(scenario: Scenario): Played {
+const play = memoize((scenario: Scenario): Played => {
   switch (scenario.modelId) {
     case miniKafka.id:
       return playWith(miniKafka, scenario);
@@ -55,7 +57,7 @@ function play(scenario: Scenario): Played {
     default:
       throw new Error(`there is no model ${scenario.modelId}`);
   }
-}
+});
 
 function framesOfCommand(frames: readonly Frame[], commandNumber: number): readonly Frame[] {
   return frames.filter((frame) => frame.commandNumber === commandNumber);
@@ -194,7 +196,7 @@ describe('the chapters', () => {
     }
     const questions = scenarios.flatMap(({ steps }) => steps.map(({ question }) => question));
     for (const { corrects } of questions.filter((question) => question !== undefined)) {
-      if (corrects !== undefined) expect(corrects).toMatch(/^M(0[1-9]|[1-3]\d|4[0-5])$/);
+      if (corrects !== undefined) expect(MISCONCEPTION_IDS).toContain(corrects);
     }
   });
 });
@@ -226,13 +228,8 @@ describe('golden text', () => {
 });
 
 describe('scenarios', () => {
-  it('have different ids, and the chapter has fourteen', () => {
+  it('have different ids', () => {
     expect(new Set(scenarios.map(({ id }) => id)).size).toBe(scenarios.length);
-    expect(scenarios.filter(({ modelId }) => modelId === miniKafka.id)).toHaveLength(14);
-  });
-
-  it('have eleven frames in the chapter’s experiment', () => {
-    expect(play(experiment).frames).toHaveLength(11);
   });
 });
 

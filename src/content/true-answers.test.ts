@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import type { Selection } from '#sim/core/model';
 import { executeCommand } from '#sim/core/execute';
@@ -11,14 +12,14 @@ const HW: Selection = { kind: 'highWatermark' };
 const broker = (id: number): Selection => ({ kind: 'broker', broker: id });
 
 /** The state after each frame of a scenario. */
-function statesOf({ config, steps }: (typeof scenarios)[number]) {
+const statesOf = memoize(({ config, steps }: (typeof scenarios)[number]) => {
   let state = kafka.create(config);
   return [null, ...steps].flatMap((given, commandNumber) =>
     executeCommand(kafka, state, commandNumber, given?.command ?? null).map(
       (frame) => (state = frame.state),
     ),
   );
-}
+});
 
 /** All that is said of one thing through a scenario, a line for each frame. */
 function saidIn(id: string, selection: Selection): string {
@@ -35,6 +36,7 @@ it('an election or a fencing that is announced comes at that very moment', () =>
     const states = statesOf(scenario);
     for (const [frame, state] of states.entries()) {
       const said = JSON.stringify(explain(state, ISR));
+      if (!/can now be elected|is being fenced/.test(said)) continue;
       const images = states
         .slice(frame)
         .filter(({ nowMs }) => nowMs === state.nowMs)

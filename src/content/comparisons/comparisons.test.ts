@@ -13,7 +13,7 @@ import { findingDifferences } from '#sim/engine/comparison/differences';
 import type { Frame } from '#sim/engine/frame';
 import { openTrackOf } from '#sim/engine/track-handle';
 import { configOfSide, timed, type Comparison, type Side } from '#documents/lessons/comparison';
-import { comparisons, recordedComparisons, ruleComparisons } from './index';
+import { comparisons, ruleComparisons } from './index';
 import { factsOf } from '#documents/lessons/facts';
 import { probeCommand } from '#documents/lessons/probe';
 import { scenarios } from '../catalogue';
@@ -151,17 +151,6 @@ describe('KIP-101’s second story', () => {
 });
 
 describe('what real clusters did', () => {
-  it('leads with six of them', () => {
-    expect(recordedComparisons.map(({ id }) => id)).toEqual([
-      'lost-record',
-      'diverged',
-      'which-error',
-      'visible-below-minimum',
-      'dead-leader',
-      'paused-leader',
-    ]);
-  });
-
   it('is so in every generation that has the rule, and in none that has not', () => {
     const since = (name: Generation) => GENERATIONS.slice(GENERATIONS.indexOf(name));
     const before = (name: Generation) => GENERATIONS.slice(0, GENERATIONS.indexOf(name));

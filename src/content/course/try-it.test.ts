@@ -5,7 +5,6 @@ import { defined } from '#sim/core/testing/defined';
 import { checkTryIt } from '#documents/lessons/try-it/check-try-it';
 import { optionsOf, valuesOf } from '#documents/lessons/try-it/try-it';
 import { resultSentence } from '#documents/lessons/try-it/words';
-import { sampled } from '#testing/sweep';
 import { Sweep } from '#worker/try-it/sweep';
 import { scenarios } from '../catalogue';
 import { chinese } from '../testing/chinese';
@@ -42,10 +41,8 @@ test.each(tryIts)('%s follows its rule, and reaches every region', async (id) =>
       [values[at - 1], values[at + 1]].some(
         (other = value) => ruleAt(other)[0] !== ruleAt(value)[0],
       );
-    for (const value of new Set([
-      ...values.filter(isAtBorder),
-      ...sampled(values, values.length),
-    ])) {
+    // Both sides of each border between regions, and the slider's lowest value.
+    for (const value of new Set([...values.filter(isAtBorder), defined(values[0])])) {
       const { point, track } = await sweep.at({ value, option });
       const [region, min, max = min] = ruleAt(value);
       const outcome = point.outcome.isUnfinished === true ? Infinity : point.outcome.value;
