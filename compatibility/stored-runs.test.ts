@@ -71,19 +71,30 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
     expect(frame).toBe(Number(dumped[`run/${session.runId}/playhead`]));
   });
 
-  test.each(expected.runs)('opens $name at its playhead, complete', async (released) => {
-    const { runId, title, frames, end, ending } = released;
-    const { run, frame } = await tab.ask({ type: 'openRun', runId, frame: null });
-    expect(run).toMatchObject({
-      title,
-      commandCount: release.commandCountOf(released),
-      ...(ending && { conclusion: ending }),
-      frames,
-      storage: { kind: 'indexeddb', trouble: null },
-    });
-    expect(frame).toBe(Number(dumped[`run/${runId}/playhead`]));
-    expect(await endState(tab, frames)).toEqual(end);
-  });
+  test.each(expected.runs)(
+    'opens $name at its playhead, complete, and stores a new command in it',
+    async (released) => {
+      const { runId, title, frames, end, ending } = released;
+      const { run, frame } = await tab.ask({ type: 'openRun', runId, frame: null });
+      expect(run).toMatchObject({
+        title,
+        commandCount: release.commandCountOf(released),
+        ...(ending && { conclusion: ending }),
+        frames,
+        storage: { kind: 'indexeddb', trouble: null },
+      });
+      expect(frame).toBe(Number(dumped[`run/${runId}/playhead`]));
+      expect(await endState(tab, frames)).toEqual(end);
+
+      const command = { type: 'produce', acks: '1', values: ['new'] } as const;
+      const extended = await tab.ask({ type: 'perform', command, after: frames - 1 });
+      expect((await openStoredTab().ask({ type: 'openLast' })).run).toMatchObject({
+        runId: extended.run.runId,
+        commandCount: release.commandCountOf(released) + 1,
+        storage: { trouble: null },
+      });
+    },
+  );
 
   test.each(expected.runs)(
     'exports $name with all that the released file has',
@@ -92,19 +103,6 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
       expect(JSON.parse(text)).toMatchObject(contentOf(release.text(file)));
     },
   );
-
-  test.each(expected.runs)('stores a new command in $name', async (released) => {
-    const { runId, frames } = released;
-    await tab.ask({ type: 'openRun', runId, frame: null });
-    const command = { type: 'produce', acks: '1', values: ['new'] } as const;
-    const extended = await tab.ask({ type: 'perform', command, after: frames - 1 });
-    const { run } = await openStoredTab().ask({ type: 'openLast' });
-    expect(run).toMatchObject({
-      runId: extended.run.runId,
-      commandCount: release.commandCountOf(released) + 1,
-      storage: { trouble: null },
-    });
-  });
 
   test('still holds all its data after its runs and scenarios were opened', async () => {
     const visited = Object.keys(dumped).flatMap((key) => /^run\/(.+@\w+)$/.exec(key)?.[1] ?? []);

@@ -1,4 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
+import { isEqual, uniqWith } from 'es-toolkit';
 import { expect, test } from 'vitest';
 import { Session } from '#app/run/session.svelte.ts';
 import { realSimulator } from '#app/run/testing/real-simulator';
@@ -72,15 +73,23 @@ test.each(talks)('a talk in $path becomes a document that has all of it', async 
   );
 });
 
-test.each(talks)('Edit stores that document in place of the talk in $path', async ({ text }) => {
-  const playlist = readAs('playlist', { text, name: null });
-  const store = new MemoryKeyValue();
-  const options = { loaders: scenarioLoaders, openStore: () => Promise.resolve(store) };
-  const newTab = () => new Session(realSimulator(undefined, options).simulator);
-  playlistStore.put('p-talk', playlist);
-  const id = await convertStoredTalk(newTab(), 'p-talk', playlist);
-  expect(playlistStore.find('p-talk')).toBeNull();
-  const file = await newTab().request({ type: 'exportMarkdown', id });
-  const { lesson } = await readLessonFile(file);
-  expect(lesson).toEqual(documentOfPlaylist(playlist, lesson.minutes));
-});
+// A release often has the same talk as a file, as a link and in its storage.
+const playlists = uniqWith(
+  talks.map(({ path, text }) => ({ path, playlist: readAs('playlist', { text, name: null }) })),
+  (one, other) => isEqual(one.playlist, other.playlist),
+);
+
+test.each(playlists)(
+  'Edit stores that document in place of the talk in $path',
+  async ({ playlist }) => {
+    const store = new MemoryKeyValue();
+    const options = { loaders: scenarioLoaders, openStore: () => Promise.resolve(store) };
+    const newTab = () => new Session(realSimulator(undefined, options).simulator);
+    playlistStore.put('p-talk', playlist);
+    const id = await convertStoredTalk(newTab(), 'p-talk', playlist);
+    expect(playlistStore.find('p-talk')).toBeNull();
+    const file = await newTab().request({ type: 'exportMarkdown', id });
+    const { lesson } = await readLessonFile(file);
+    expect(lesson).toEqual(documentOfPlaylist(playlist, lesson.minutes));
+  },
+);

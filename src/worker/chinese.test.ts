@@ -4,16 +4,15 @@ import type { Scenario } from '#documents/lessons/scenario';
 import type { Selection } from '#sim/core/model';
 import { labelText } from '#sim/models/kafka/narration/message-label';
 import { upcomingSentence } from '#sim/models/kafka/narration/timers';
-import { openTrack } from '#sim/models/load';
 import { loadLanguage } from '#base/i18n/load';
 import { choose, ENGLISH } from '#base/i18n/texts';
 import { textOf } from '#base/i18n/phrases';
 import type { Frame } from '#sim/engine/frame';
 import type { TrackExplainer } from '#sim/engine/track-handle';
 import { explainerOf } from '#sim/models/explainers';
-import { sampled } from '#testing/sweep';
 import { explainSelection } from '#analysis/frames/explain-selection';
 import type { Answer } from '#analysis/reports/index';
+import { replayed } from '#content/testing/replayed';
 
 /** Words that Chinese texts on Kafka leave in English: its terms, settings, requests, errors and rules. */
 const STAYS = [
@@ -98,13 +97,9 @@ function* textsOfRun(explainer: TrackExplainer): Generator<string> {
 }
 
 /** What of a scenario is not in Chinese, each text once. */
-async function englishOf({ modelId, config, steps }: Scenario): Promise<readonly string[]> {
-  const track = await openTrack(modelId, config);
-  for (const { command } of steps) track.perform(command);
-  const found = new Set<string>();
-  for (const text of textsOfRun(explainerOf(track)))
-    if (englishIn(text).length > 0) found.add(text);
-  return [...found];
+async function englishOf({ id }: Scenario): Promise<readonly string[]> {
+  const track = await replayed(id);
+  return [...new Set(textsOfRun(explainerOf(track)))].filter((text) => englishIn(text).length > 0);
 }
 
 test('words of English are found among terms that stay', () => {
@@ -123,7 +118,7 @@ describe('whatever is said of a frame is said in Chinese', () => {
     choose(ENGLISH);
   });
 
-  test.each(sampled(scenarios, 12, 7).map((scenario) => ({ id: scenario.id, scenario })))(
+  test.each(scenarios.map((scenario) => ({ id: scenario.id, scenario })))(
     '$id',
     async ({ scenario }) => {
       expect(await englishOf(scenario)).toEqual([]);

@@ -11,7 +11,6 @@ import { MINIKAFKA_FAULTS } from '#sim/models/index';
 import { kafkaDefaults } from '#sim/models/kafka/defaults';
 import { kafkaDefinition } from '#sim/models/kafka/definition';
 import { openTrack } from '#sim/models/load';
-import { sampled } from '#testing/sweep';
 import { choose } from './choose';
 import { DebriefCase } from './debrief-case';
 import { read } from './testing/read';
@@ -358,7 +357,12 @@ describe('in a cluster', () => {
   });
 
   test('a healthy partition’s pause is traced to the request that blocks its connection', async () => {
-    const track = await cluster({ type: 'disconnect', node: 1, peer: 3 }, wait(25_000));
+    // With the sandbox's own lag limit, the ISR shrinks before another partition's write has to wait.
+    const track = await sandboxWith(
+      { replicaLagTimeMaxMs: '30000' },
+      [{ type: 'disconnect', node: 1, peer: 3 }, wait(25_000)],
+      newClusterSandbox(),
+    );
     const { causes, mechanism } = read(track, PAUSE, { partition: 'orders-4' });
     expect(causes).toEqual([expect.stringContaining('Broker 1 is disconnected from broker 3')]);
     expect(mechanism).toContain('still handling the producer’s earlier request for orders-3');
@@ -366,12 +370,14 @@ describe('in a cluster', () => {
   });
 });
 
-test.each(
-  sampled(
-    EXPERIMENTS.flatMap((name) => ['all', '1', '0'].map((acks) => [name, acks] as const)),
-    5,
-  ),
-)(
+test.each<readonly [Experiment, string]>([
+  ...EXPERIMENTS.map((name) => [name, 'all'] as const),
+  // With weaker acks, a crash loses a record, and a slow follower holds up no write.
+  ['worstMomentCrash', '1'],
+  ['worstMomentCrash', '0'],
+  ['slowFollower', '1'],
+  ['lostDisk', '0'],
+])(
   'the experiment %s with acks=%s has a short story, and a cause for its outcome',
   async (experiment, acks) => {
     const { kind, headline, causes, lines, notes } = afterExperiment(

@@ -7,7 +7,7 @@ import { finish } from '#sim/engine/finish';
 import { openTrackOf, type TrackHandle } from '#sim/engine/track-handle';
 import { kafkaDefinition } from '#sim/models/kafka/definition';
 import { kafka } from '#sim/models/kafka/model';
-import { sampled } from '#testing/sweep';
+import { seeds } from '#testing/random-cases';
 import { vary } from '../vary';
 import { faultsOf, type Fault } from '../vary/faults';
 import { subsetsOf } from './causes';
@@ -16,8 +16,6 @@ import { FaultReplays } from './fault-replays';
 import { counterpartsIn, lengthOf, outcomesOf, type Outcome } from './outcomes';
 import { endMsOf } from './replays';
 import { commandsWith, messOf } from './testing/mess';
-
-const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
 
 function played(config: TrackHandle['config'], commands: readonly Command[]): TrackHandle {
   const track = openTrackOf(kafka, config);
@@ -30,7 +28,7 @@ function playedWithout(run: TrackHandle, faults: readonly Fault[]): TrackHandle 
   return played(run.config, vary(run, removals, { includesRepairs: true }).commands);
 }
 
-test.each(sampled(SEEDS, 7))(
+test.each(seeds(2))(
   'in mess %i, a replay from a checkpoint equals a replay from the start',
   (seed) => {
     const { config, faults: planned } = messOf(seed);

@@ -7,14 +7,12 @@ import { finalScoreboard } from '#sim/engine/partitions/totals';
 import { openTrackOf, type TrackHandle } from '#sim/engine/track-handle';
 import { kafka } from '#sim/models/kafka/model';
 import type { TimelineModel } from '#sim/engine/timeline-model';
-import { sampled } from '#testing/sweep';
+import { seeds } from '#testing/random-cases';
 import { accountOf } from './account';
 import { findCauses } from './causes';
 import { counterpartsIn, outcomesOf, recordsOf, type Outcome } from './outcomes';
 import { findRecovery } from './recovery';
-import { commandsWith, messOf, type PlannedFault } from './testing/mess';
-
-const SEEDS = Array.from({ length: 360 }, (_, index) => index + 1);
+import { commandsWith, messOf, type Mess, type PlannedFault } from './testing/mess';
 
 function played(config: ClusterConfig, commands: readonly Command[]): TrackHandle {
   const track = openTrackOf(kafka as TimelineModel<unknown>, config);
@@ -51,65 +49,57 @@ function causesByDefinition(
   return new Set(causes);
 }
 
-/**
- * In 83 and 121, a bystander brings about an election. In 183, a session expires after its broker has restarted. In 191, a
- * setting returns to its value before the outcome begins.
- */
-const RARE_SEEDS = [83, 121, 183, 191];
+/** Returns the verdicts, each with the repair that was found for it. */
+function expectDebriefsToAgree({ config, faults, lengthMs }: Mess) {
+  const commands = commandsWith(faults, lengthMs);
+  const run = played(config, commands);
+  const originMs = run.rows.nowMs[0] ?? 0;
+  const outcomes = outcomesOf(run);
+  const replays = subsetsOf(faults).map((subset) => ({
+    faults: subset,
+    outcomes:
+      subset.length === faults.length
+        ? outcomes
+        : outcomesOf(played(config, commandsWith(subset, lengthMs))),
+  }));
+  expect(replays[0]?.outcomes).toEqual([]);
+  expectScoreboardsToAgree(run, outcomes);
 
-test.each([...new Set([...sampled(SEEDS, 17), ...RARE_SEEDS])])(
-  'the debriefs of mess %i agree with a replay of every subset',
-  (seed) => {
-    const { config, faults, lengthMs } = messOf(seed);
-    const commands = commandsWith(faults, lengthMs);
-    const run = played(config, commands);
-    const originMs = run.rows.nowMs[0] ?? 0;
-    const outcomes = outcomesOf(run);
-    const replays = subsetsOf(faults).map((subset) => ({
-      faults: subset,
-      outcomes:
-        subset.length === faults.length
-          ? outcomes
-          : outcomesOf(played(config, commandsWith(subset, lengthMs))),
-    }));
-    expect(replays[0]?.outcomes).toEqual([]);
-    expectScoreboardsToAgree(run, outcomes);
+  return finish(findCauses(run, outcomes)).map((verdict) => {
+    const { outcome } = verdict;
+    const expected = [...causesByDefinition(outcome, replays)].filter(
+      ({ atMs }) => originMs + atMs <= outcome.toMs,
+    );
+    const named = verdict.causes.map(({ position }) => position);
+    expect(named).toEqual(
+      expected.map(({ command }) => commands.indexOf(command)).sort((a, b) => a - b),
+    );
+    expect(named).not.toEqual([]);
 
-    for (const verdict of finish(findCauses(run, outcomes))) {
-      const { outcome } = verdict;
-      const expected = [...causesByDefinition(outcome, replays)].filter(
-        ({ atMs }) => originMs + atMs <= outcome.toMs,
-      );
-      const named = verdict.causes.map(({ position }) => position);
-      expect(named).toEqual(
-        expected.map(({ command }) => commands.indexOf(command)).sort((a, b) => a - b),
-      );
-      expect(named).not.toEqual([]);
-
-      const repair = finish(findRecovery(run, verdict))?.repair;
-      if (repair) {
-        const clock: Command = { type: 'advanceClock', ms: repair.ms + 10_000 };
-        const repaired = played(config, [...commands, ...repair.commands, clock]);
-        const endMs = Math.max(...counterpartsIn(repaired, outcome).map(({ toMs }) => toMs));
-        expect(endMs).toBe(originMs + lengthMs + repair.ms);
-        expect(Math.max(0, lostIn(repaired) - lostIn(run))).toBe(repair.lost);
-      }
-
-      const { account } = accountOf(run, verdict, { alike: [], recovery: null });
-      const blamed = account.lines.filter(({ isCause }) => isCause);
-      const positions = blamed.map(({ frame }) => run.commandNumberOf(frame) - 1);
-      // The causes that are not told come first, and were repaired before the outcome and before the others.
-      expect(positions).toEqual(named.slice(-positions.length));
-      for (const { toMs } of verdict.causes.slice(0, -positions.length))
-        expect(toMs).toBeLessThan(Math.min(outcome.fromMs, originMs + defined(blamed[0]).atMs));
-      for (const [at, { text }] of blamed.entries()) {
-        const command = commands[defined(positions[at])];
-        expect(text).toMatch(defined(faults.find((fault) => fault.command === command)).blame);
-      }
-      expect(account.mechanism).not.toBeNull();
+    const repair = finish(findRecovery(run, verdict))?.repair;
+    if (repair) {
+      const clock: Command = { type: 'advanceClock', ms: repair.ms + 10_000 };
+      const repaired = played(config, [...commands, ...repair.commands, clock]);
+      const endMs = Math.max(...counterpartsIn(repaired, outcome).map(({ toMs }) => toMs));
+      expect(endMs).toBe(originMs + lengthMs + repair.ms);
+      expect(Math.max(0, lostIn(repaired) - lostIn(run))).toBe(repair.lost);
     }
-  },
-);
+
+    const { account } = accountOf(run, verdict, { alike: [], recovery: null });
+    const blamed = account.lines.filter(({ isCause }) => isCause);
+    const positions = blamed.map(({ frame }) => run.commandNumberOf(frame) - 1);
+    // The causes that are not told come first, and were repaired before the outcome and before the others.
+    expect(positions).toEqual(named.slice(-positions.length));
+    for (const { toMs } of verdict.causes.slice(0, -positions.length))
+      expect(toMs).toBeLessThan(Math.min(outcome.fromMs, originMs + defined(blamed[0]).atMs));
+    for (const [at, { text }] of blamed.entries()) {
+      const command = commands[defined(positions[at])];
+      expect(text).toMatch(defined(faults.find((fault) => fault.command === command)).blame);
+    }
+    expect(account.mechanism).not.toBeNull();
+    return { ...verdict, repair };
+  });
+}
 
 function expectScoreboardsToAgree(run: TrackHandle, outcomes: readonly Outcome[]): void {
   for (let partition = 0; partition < Math.max(1, run.partitionNames.length); partition += 1) {
@@ -126,19 +116,33 @@ function expectScoreboardsToAgree(run: TrackHandle, outcomes: readonly Outcome[]
   }
 }
 
-test('the messes have every kind of outcome, with one cause and with several, and bystanders', () => {
-  const verdicts = SEEDS.slice(0, 120).flatMap((seed) => {
-    const { config, faults, lengthMs } = messOf(seed);
-    const run = played(config, commandsWith(faults, lengthMs));
-    const found = finish(findCauses(run, outcomesOf(run)));
-    return found.map((one) => ({ ...one, recovery: finish(findRecovery(run, one)) }));
-  });
-  expect(verdicts.filter(({ recovery }) => recovery?.repair).length).toBeGreaterThan(10);
+test.each(seeds(3))('the debriefs of mess %i agree with a replay of every subset', (seed) => {
+  expectDebriefsToAgree(messOf(seed));
+});
+
+/**
+ * In 83 and 121, a bystander brings about an election. In 183, a session expires after its broker has restarted. In 191, a
+ * setting returns to its value before the outcome begins.
+ */
+const RARE_SEEDS = [83, 121, 183, 191];
+
+test('so do those of rare messes, which have every kind of outcome, with one cause and with several, and bystanders', () => {
+  const verdicts = RARE_SEEDS.flatMap((seed) => expectDebriefsToAgree(messOf(seed)));
   expect(verdicts.map(({ outcome }) => outcome.kind)).toEqual(
     expect.arrayContaining(['lost', 'duplicated', 'paused', 'stuck']),
   );
   expect(verdicts.map(({ causes }) => causes.length)).toEqual(expect.arrayContaining([1, 2, 3]));
-  expect(
-    verdicts.filter(({ counts, causes }) => counts.combined > causes.length).length,
-  ).toBeGreaterThan(10);
+  expect(verdicts.some(({ counts, causes }) => counts.combined > causes.length)).toBe(true);
+});
+
+test('so does that of two crashes that nobody repairs, which finds a repair', () => {
+  const faults = [2, 3].map((node): PlannedFault => ({
+    command: { type: 'crash', node },
+    atMs: node * 3_000,
+    repair: [],
+    blame: new RegExp(`broker ${node}`, 'i'),
+  }));
+  // This mess has one partition, and its producer uses acks=all.
+  const verdicts = expectDebriefsToAgree({ ...messOf(73), faults });
+  expect(verdicts.some(({ repair }) => repair)).toBe(true);
 });

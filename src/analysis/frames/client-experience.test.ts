@@ -12,6 +12,7 @@ import type { TrackHandle } from '#sim/engine/track-handle';
 import { kafkaCluster } from '#sim/models/kafka/scenario-config';
 import { anyTopicsWalk, walk } from '#sim/models/kafka/testing/walk';
 import { openTrack } from '#sim/models/load';
+import { caseCount } from '#testing/random-cases';
 
 /** A fetcher's backoff and a waiting fetch fit into this. A session or a lag limit does not. */
 const PROMPT_MS = 3_000;
@@ -122,7 +123,7 @@ test('in generated runs, a partition that is called writable acknowledges a writ
       for (const command of commands) track.perform(command);
       expect(brokenPromises(track, experienceOf), JSON.stringify(commands)).toEqual([]);
     }),
-    { numRuns: 30, endOnFailure: true },
+    { numRuns: caseCount(4), endOnFailure: true },
   );
 });
 

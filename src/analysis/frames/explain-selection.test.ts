@@ -3,17 +3,13 @@ import { scenarios } from '#content/catalogue';
 import { recordsBetween } from '#sim/core/log';
 import type { Selection } from '#sim/core/model';
 import { slice } from '#sim/core/vector';
-import { openTrack } from '#sim/models/load';
 import { produceSpans } from '#sim/engine/produce-spans';
-import { sampled } from '#testing/sweep';
 import { explainerOf } from '#sim/models/explainers';
+import { replayed } from '#content/testing/replayed';
 import { explainSelection } from './explain-selection';
 
 async function played(id: string) {
-  const scenario = scenarios.find((one) => one.id === id && one.modelId === 'kafka');
-  if (scenario === undefined) throw new Error(`no scenario ${id}`);
-  const track = await openTrack('kafka', scenario.config);
-  for (const { command } of scenario.steps) track.perform(command);
+  const track = await replayed(id);
   return {
     track,
     explainer: explainerOf(track),
@@ -65,7 +61,7 @@ test('the controller says why it elects nobody', async () => {
 
 const KAFKA_IDS = scenarios.filter(({ modelId }) => modelId === 'kafka').map(({ id }) => id);
 
-test.each(sampled(KAFKA_IDS, 24, 3))(
+test.each(KAFKA_IDS)(
   '%s: lost is what the newest leader lacks, and no negative number stands for unknown',
   async (id) => {
     const { track, explainer, frames } = await played(id);

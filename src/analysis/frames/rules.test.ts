@@ -33,10 +33,9 @@ import {
 import { harmfulWalk } from '#sim/models/kafka/testing/walk-losses';
 import { miniKafka } from '#sim/models/minikafka/model';
 import { anyRun } from '#sim/models/minikafka/testing/arbitrary';
-import { sampled, sampleSize } from '#testing/sweep';
+import { seeds } from '#testing/random-cases';
+import { replayed } from '#content/testing/replayed';
 import { commandsWith, messOf } from '../debrief/testing/mess';
-import { replay } from '#worker/runs/replay';
-import { scenarioRun } from '#worker/storage/run';
 import { frameData } from './frame-data';
 
 function played(run: { config: ClusterConfig; commands: readonly Command[] }, isMini = false) {
@@ -57,8 +56,8 @@ const RUNS: Record<string, (seed: number) => TrackHandle | Promise<TrackHandle>>
   outages: walking(anyOutageWalk(12)),
   losses: async (seed) => played(await harmfulWalk(seed)),
   'busy clients'(seed) {
-    const { config, faults, lengthMs } = messOf(seed);
-    return played({ config, commands: commandsWith(faults, lengthMs) });
+    const { config, faults } = messOf(seed);
+    return played({ config, commands: commandsWith(faults, 60_000) });
   },
   MiniKafka: async (seed) =>
     played(defined((await fc.sample(anyRun(60), { seed, numRuns: 1 }))[0]), true),
@@ -224,8 +223,13 @@ function agrees(rule: Rule, { event, before, after }: Frame): boolean {
   }
 }
 
+/** There are several checks for each frame, and `expect` with a ready message would take longer than the frames. */
+function demand(holds: boolean, what: string, about: () => string): void {
+  if (!holds) expect.fail(`It is not true that ${what}, in ${about()}`);
+}
+
 /** A replica is called available only if the partition changes at once, or waits for the periodic unclean election. */
-function checkCandidates(run: TrackHandle, frame: Frame, rule: Rule, about: string): void {
+function checkCandidates(run: TrackHandle, frame: Frame, rule: Rule, about: () => string): void {
   const { nowMs, controller, partition } = frame.after.view;
   const track = defined(eachPartition(run)[rule.partition]);
   const { view } = track.frame(run.rows.nowMs.lastIndexOf(nowMs)).after;
@@ -233,22 +237,26 @@ function checkCandidates(run: TrackHandle, frame: Frame, rule: Rule, about: stri
   if (!isCalledAvailable || controller?.uncleanLeaderElection === true) return;
   const registrations = [view.controller, controller].map((each) => JSON.stringify(each?.brokers));
   const isElected = view.partition.leaderEpoch > partition.leaderEpoch;
-  expect(isElected || new Set(registrations).size > 1, about).toBe(true);
+  demand(isElected || new Set(registrations).size > 1, 'an available replica is elected', about);
 }
 
 function checkRule(run: TrackHandle, index: number, rule: Rule): void {
   const frame = defined(eachPartition(run)[rule.partition]).frame(rule.frame ?? index);
-  const about = `frame ${index}, ${frame.event.type}: ${JSON.stringify(rule)}`;
-  expect(frame.index, about).toBeLessThanOrEqual(index);
-  expect(rule.checks.every(isTrue), about).toBe(true);
-  expect(agrees(rule, frame), about).toBe(true);
+  const about = () => `frame ${index}, ${frame.event.type}: ${JSON.stringify(rule)}`;
+  demand(frame.index <= index, 'the rule is already decided', about);
+  demand(rule.checks.every(isTrue), 'the comparisons hold', about);
+  demand(agrees(rule, frame), 'the verdict agrees with the event', about);
   if (rule.verdict.kind === 'noLeader') checkCandidates(run, frame, rule, about);
   for (const term of [
     ...rule.positions,
     ...rule.checks.flatMap((one) => ('left' in one ? one.left : [])),
   ]) {
     const value = valueIn(rule, term, frame);
-    if (value !== undefined) expect(term.value, about).toBe(value);
+    demand(
+      value === undefined || term.value === value,
+      `${term.name} has the frame’s value`,
+      about,
+    );
   }
 }
 
@@ -342,15 +350,17 @@ function checkRun(run: TrackHandle): void {
       if (event.type === 'LogTruncated') truncatedTo.set(event.broker, event.to);
       const { rule, statuses } = dataAt(track, index);
       checkRule(run, index, rule);
-      expect(rule.partition).toBe(track.partition ?? 0);
-      expect(statuses.map(({ broker }) => broker)).toEqual(run.rows.brokers);
+      const about = () =>
+        `frame ${index}, ${event.type}: ${JSON.stringify([statuses, [...known]])}`;
+      demand(rule.partition === (track.partition ?? 0), 'the rule is of this partition', about);
+      const brokers = statuses.map(({ broker }) => broker);
+      demand(brokers.join() === run.rows.brokers.join(), 'each broker has a status', about);
       for (const status of statuses) {
-        const about = `frame ${index}, ${event.type}: ${JSON.stringify([status, known.get(status.broker)])}`;
-        if (status.kind === 'truncates')
-          expect(truncatedTo.get(status.broker), about).toBe(
-            brokerIn(after.view, status.broker).log.endOffset,
-          );
-        else expect(fits(status, defined(known.get(status.broker)), frame), about).toBe(true);
+        const isRight =
+          status.kind === 'truncates'
+            ? truncatedTo.get(status.broker) === brokerIn(after.view, status.broker).log.endOffset
+            : fits(status, defined(known.get(status.broker)), frame);
+        demand(isRight, `the status of broker ${status.broker} is right`, about);
       }
     }
   }
@@ -391,10 +401,8 @@ function checkSteps(run: TrackHandle): void {
   }
 }
 
-const SEEDS = Array.from({ length: sampleSize(12) }, (_, seed) => seed);
-
 describe.each(Object.entries(RUNS))('%s', (_, runOf) => {
-  test.each(SEEDS)('the rules and statuses of seed %i agree with its events', async (seed) => {
+  test.each(seeds(2))('the rules and statuses of seed %i agree with its events', async (seed) => {
     checkRun(await runOf(seed));
   });
 });
@@ -404,10 +412,10 @@ describe('the scenarios', () => {
     choose(ENGLISH);
   });
 
-  test.each(sampled(scenarios, 8))(
+  test.each(scenarios)(
     '$id has true rules, and words for them in both languages',
     async (scenario) => {
-      const run = await replay(scenarioRun(scenario));
+      const run = await replayed(scenario.id);
       checkRun(run);
       const frames = stepsIn(run.story).map(({ to }) => dataAt(run, to));
       const wordsOf = () =>
@@ -433,8 +441,7 @@ describe('the scenarios', () => {
 });
 
 test('a follower’s lag grows on the rule card until the leader proposes to remove the follower', async () => {
-  const lesson = defined(scenarios.find(({ id }) => id === 'leader-and-followers'));
-  const track = (await replay(scenarioRun(lesson))).upTo(0);
+  const track = (await replayed('leader-and-followers')).upTo(0);
   track.perform({ type: 'configureProducer', client: 'producer', config: {}, intervalMs: 2_000 });
   track.perform({ type: 'advanceClock', ms: 3_000 });
   track.perform({ type: 'disconnect', node: 3, peer: 1 });

@@ -14,20 +14,16 @@ import { busyKafka } from '#sim/models/kafka/testing/busy';
 import { crash, produce, wait } from '#sim/models/kafka/testing/commands';
 import { configOf } from '#sim/models/kafka/testing/options';
 import { anyTopicsWalk, anyWalk, anyZoneWalk, walk } from '#sim/models/kafka/testing/walk';
-import { miniKafka } from '#sim/models/minikafka/model';
-import { sampled } from '#testing/sweep';
 import { explainStateResponse } from '#worker/investigate';
+import { seeds } from '#testing/random-cases';
+import { replayed } from '#content/testing/replayed';
 import { frameData } from './frame-data';
 import { scriptOf } from './subject/script';
 
 const ONLY_TIME = /^([\d.,]+ \w+ )+pass(es)?\.|^The clock stays/;
 
-function trackOf(
-  config: ClusterConfig,
-  commands: readonly Command[],
-  modelId = 'kafka',
-): TrackHandle {
-  const track = modelId === 'kafka' ? openTrackOf(kafka, config) : openTrackOf(miniKafka, config);
+function trackOf(config: ClusterConfig, commands: readonly Command[]): TrackHandle {
+  const track = openTrackOf(kafka, config);
   for (const command of commands) track.perform(command);
   return track;
 }
@@ -61,11 +57,6 @@ function isRejected({ message, check }: Flight): boolean {
   return ![null, 'NEW_LEADER_ELECTED'].includes(errorIn(message) ?? check?.error ?? null);
 }
 
-const SEEDS = sampled(
-  Array.from({ length: 60 }, (_, seed) => seed),
-  20,
-);
-
 test.each([
   ['one partition', anyWalk(12)],
   ['zones', anyZoneWalk(12)],
@@ -73,7 +64,7 @@ test.each([
 ])(
   'in random runs with %s, a caption agrees with its picture and is never a routine event, and one rejection is seen at a time',
   async (_, walks) => {
-    for (const seed of SEEDS) {
+    for (const seed of seeds(3)) {
       const { config, wishes } = defined((await fc.sample(walks, { seed, numRuns: 1 }))[0]);
       const track = trackOf(config, walk(config, wishes).commands);
       checkHeadlines(track);
@@ -82,16 +73,9 @@ test.each([
   },
 );
 
-test('the same holds in MiniKafka', () => {
-  const own = scenarios.filter(({ modelId }) => modelId === 'minikafka');
-  for (const { config, steps, modelId } of sampled(own, 4))
-    checkHeadlines(
-      trackOf(
-        config,
-        steps.map(({ command }) => command),
-        modelId,
-      ),
-    );
+test('the same holds in MiniKafka', async () => {
+  for (const { id, modelId } of scenarios)
+    if (modelId === 'minikafka') checkHeadlines(await replayed(id));
 });
 
 const SLOW_DISK: Command = { type: 'slowLogDir', broker: 3, dir: 0, delayMs: 60_000 };

@@ -16,10 +16,10 @@ import {
   wait,
 } from '#sim/models/kafka/testing/commands';
 import { configOf, type RigOptions } from '#sim/models/kafka/testing/options';
-import { sampled } from '#testing/sweep';
 import { violationsAt } from './violations';
 import { plainCluster } from '#sim/models/kafka/testing/walk-clusters';
 import type { KafkaConfig } from '#sim/models/kafka/config-schema';
+import { replayed } from '#content/testing/replayed';
 
 function trackOf(config: ClusterConfig, commands: readonly Command[]) {
   const track = openTrackOf(kafka, config);
@@ -111,13 +111,10 @@ const violating = scenarios.filter(
   ({ modelId, breaks }) => modelId === 'kafka' && breaks.length > 0,
 );
 
-test.each(sampled(violating, 3))(
+test.each(violating)(
   '$id says how its violations became possible, and never that a loss is none',
-  ({ config, steps }) => {
-    const track = trackOf(
-      config,
-      steps.map(({ command }) => command),
-    );
+  async ({ id, config }) => {
+    const track = await replayed(id);
     const isOlder = olderRules((config as KafkaConfig).kafka?.behaviour ?? KAFKA_4_4) > 0;
     for (const { frame, invariant } of track.breaks) {
       const accounts = violationsAt(track, frame).filter((each) => each.frame <= frame);

@@ -5,8 +5,8 @@ import type { Selection } from '#sim/core/model';
 import type { ClusterView } from '#sim/core/view';
 import { kafkaCluster } from '#sim/models/kafka/scenario-config';
 import { openTrack } from '#sim/models/load';
-import { sampled } from '#testing/sweep';
 import { explainerOf } from '#sim/models/explainers';
+import { replayed } from '#content/testing/replayed';
 import { explainSelection } from './explain-selection';
 
 const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
@@ -96,13 +96,12 @@ function waitingIn(view: ClusterView): readonly Selection[] {
 }
 
 test('at the end of every step of every scenario, whatever waits has one sentence on why', async () => {
-  for (const { id, modelId, config, steps } of sampled(scenarios, 8, 3)) {
-    const track = await openTrack(modelId, config);
-    for (const { command, beat } of steps) {
-      track.perform(command);
+  for (const { id, steps } of scenarios) {
+    const track = await replayed(id);
+    for (const [at, { beat }] of steps.entries()) {
       if (beat === undefined) continue;
-      const frame = track.frameCount - 1;
-      for (const selection of waitingIn(track.end.view)) {
+      const frame = track.lastFrameOf(at + 1);
+      for (const selection of waitingIn(track.frame(frame).after.view)) {
         const found = track.whyNotOf(frame, selection);
         const place = `${id}/${beat.label} ${JSON.stringify(selection)}`;
         expect(`${found?.reason}; ${found?.remedy}`, place).toMatch(

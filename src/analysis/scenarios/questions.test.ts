@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { ofKind } from '#worker/testing/of-kind';
 import { scenarios } from '#content/catalogue';
-import { openTrack } from '#sim/models/load';
 import { openTab } from '#worker/testing/worlds';
+import { replayed } from '#content/testing/replayed';
 import { questionsIn } from './questions';
 
 /** Opens a user's lesson whose second step has these commands and a question. */
@@ -88,8 +88,7 @@ test('the learner is not invited to give the command that decides the answer', a
 
 test('no built-in question has moved from its command, since links and recordings depend on its place', async () => {
   for (const scenario of scenarios) {
-    const track = await openTrack(scenario.modelId, scenario.config);
-    for (const { command } of scenario.steps) track.perform(command);
+    const track = await replayed(scenario.id);
     for (const { askedBefore, commandNumber } of questionsIn(scenario, track, Infinity))
       expect(askedBefore, scenario.id).toBe(commandNumber);
   }

@@ -4,6 +4,7 @@ import type { Command } from '#sim/core/command';
 import { finish } from '#sim/engine/finish';
 import { modelOf } from '#sim/models/index';
 import { loadModel, openTrack } from '#sim/models/load';
+import { caseCount } from '#testing/random-cases';
 import { replayWith } from './replay-varied';
 import { scheduleOf } from './schedule';
 
@@ -37,7 +38,7 @@ test('with fixed waits, every command of a run ends in the same state', async ()
         track.commands.map((_, at) => track.frame(track.lastFrameOf(at + 1)).after.view);
       expect(endsOf(fixed)).toEqual(endsOf(run));
     }),
-    { numRuns: 150, seed: 1 },
+    { numRuns: caseCount(20) },
   );
 });
 

@@ -6,6 +6,7 @@ import type { TrackHandle } from '#sim/engine/track-handle';
 import { modelOf } from '#sim/models/index';
 import { kafkaDefaults } from '#sim/models/kafka/defaults';
 import { loadModel, openTrack } from '#sim/models/load';
+import { caseCount, SEED } from '#testing/random-cases';
 import { CannotVary, vary, type Variation } from '.';
 import { faultsOf } from './faults';
 import { startVaried } from './replay-varied';
@@ -147,7 +148,7 @@ test('an isolation lasts exactly as long as one of its links is disconnected, ho
     { type: 'setLink', from: peer, to: 1, state: 'open' },
   ]);
   const orders = fc.shuffledSubarray(repairs, { minLength: repairs.length });
-  for (const order of await fc.sample(orders, { seed: 1, numRuns: 20 })) {
+  for (const order of await fc.sample(orders, { seed: SEED, numRuns: caseCount(20) })) {
     const run = await runOf({ type: 'disconnect', node: 1 });
     for (const repair of order) {
       run.perform(repair);

@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ofKind } from '#worker/testing/of-kind';
 import { scenarios } from '#content/catalogue';
@@ -15,11 +16,10 @@ import { finish } from '#sim/engine/finish';
 import { eachPartition } from '#sim/engine/partitions/each-partition';
 import type { TrackHandle } from '#sim/engine/track-handle';
 import { readWhatIfId, whatIfId } from '#documents/lessons/what-if-id';
-import { sampled } from '#testing/sweep';
 import { compareRuns } from '../compare/compare-runs';
-import { replay } from '#worker/runs/replay';
-import { scenarioRun } from '#worker/storage/run';
 import { testClient } from '#worker/testing/worlds';
+import { caseCount } from '#testing/random-cases';
+import { replayed } from '#content/testing/replayed';
 import { wasApplied } from '../vary/faults';
 import { playOut } from './play-out';
 
@@ -223,15 +223,16 @@ test('neither a fault that is in effect nor the recovery of a healthy broker is 
   expect(offeredFaults(2, view, false)).not.toContain('recovery');
 });
 
-test.each(
-  sampled(
-    scenarios.map((lesson, index) => ({ lesson, id: lesson.id, index })),
-    20,
-  ),
-)(
-  'every slide has whole sentences of at most 25 words in all: $id',
-  async ({ lesson, id, index }) => {
-    const pick = <Item>(items: readonly Item[]): Item => defined(items[index % items.length]);
+/** Any number, which chooses among the items of a list that depends on an earlier choice. */
+const anyDie = fc.noBias(fc.nat(9_999));
+const chosen = <Item>(items: readonly Item[], die: number): Item =>
+  defined(items[die % items.length]);
+
+test('in any scenario, every slide has whole sentences of at most 25 words in all', async () => {
+  const anyId = fc.noBias(fc.constantFrom(...scenarios.map(({ id }) => id)));
+  const property = fc.property(anyId, anyDie, async (id, die) => {
+    const lesson = defined(scenarios.find((each) => each.id === id));
+    const pick = <Item>(items: readonly Item[]): Item => chosen(items, die);
     const { label } = pick(lesson.steps.flatMap(({ beat }) => beat ?? []));
     const { end, partitionNames } = await lessonAt(id, label);
     const { open, settings } = await lessonOpenAt(id, label);
@@ -243,7 +244,7 @@ test.each(
     );
     const questions: readonly WhatIf[] = [
       ...settings.map((setting) => ({ setting })),
-      ...faults.filter((_, at) => (at + index) % 11 === 0),
+      ...(faults.length > 0 ? [pick(faults)] : []),
       ...(settings.length > 0 ? [{ ...pick(faults), setting: pick(settings) }] : []),
     ];
     for (const asked of questions) {
@@ -262,8 +263,9 @@ test.each(
         expect(slide, question).toMatch(/[.?]$/);
       }
     }
-  },
-);
+  });
+  await fc.assert(property, { numRuns: caseCount(5), endOnFailure: true });
+});
 
 test.each([
   ['leader-and-followers', 0, 'shutdown', 1, /^No new write was lost/],
@@ -300,10 +302,10 @@ test('an outage that the talk has caused does not hide the one that was asked ab
 async function lessonAt(id: string, label: string) {
   const lesson = defined(scenarios.find((each) => each.id === id));
   const commandNumber = lesson.steps.findIndex(({ beat }) => beat?.label === label) + 1;
-  return (await replay(scenarioRun(lesson))).upTo(commandNumber);
+  return (await replayed(lesson.id)).upTo(commandNumber);
 }
 
-test.each(sampled([4, 3, 1], 3))(
+test.each([4, 3, 1])(
   'the recovery of broker %i is credited with every partition that it saves',
   async (node) => {
     const origin = await lessonAt('one-crash-many-partitions', 'offline');
@@ -339,73 +341,77 @@ function stalledIn(track: TrackHandle): readonly boolean[] {
   return eachPartition(track).map(({ end }) => openWaits(end.history.harms, end.view).length > 0);
 }
 
-describe('at every step of the course', () => {
+describe('at any step of the course', () => {
   const steps = scenarios
     .filter(({ conclusion }) => conclusion !== undefined)
     .flatMap((lesson) =>
       lesson.steps.flatMap(({ beat }, at) =>
-        beat ? [{ lesson, id: lesson.id, step: beat.label, commandNumber: at + 1 }] : [],
+        beat ? [{ id: lesson.id, commandNumber: at + 1 }] : [],
       ),
-    )
-    .map((each, index) => ({ ...each, index }));
+    );
 
-  test.each(sampled(steps, 40))(
-    'the answers agree with the run: $id, step $step',
-    async ({ lesson, commandNumber, index }) => {
-      const origin = (await replay(scenarioRun(lesson))).upTo(commandNumber);
-      const { view } = origin.end;
-      const faults = targetsIn(view).flatMap((target) => {
-        const offers = faultsFor(target, view, origin.partitionNames.length > 0);
-        return WHAT_IF_FAULTS.flatMap((fault) => {
-          const commands = offers[fault] ?? [];
-          return commands.length > 0 ? { asked: { fault, target }, commands } : [];
+  test('the answers agree with the run', async () => {
+    const anyStep = fc.noBias(fc.constantFrom(...steps));
+    const property = fc.property(
+      anyStep,
+      fc.tuple(anyDie, anyDie, anyDie),
+      async ({ id, commandNumber }, dice) => {
+        const origin = (await replayed(id)).upTo(commandNumber);
+        const { view } = origin.end;
+        const faults = targetsIn(view).flatMap((target) => {
+          const offers = faultsFor(target, view, origin.partitionNames.length > 0);
+          return WHAT_IF_FAULTS.flatMap((fault) => {
+            const commands = offers[fault] ?? [];
+            return commands.length > 0 ? { asked: { fault, target }, commands } : [];
+          });
         });
-      });
-      const without = finish(playOut(origin.upTo(commandNumber), []));
-      const { open } = await lessonOpenAt(lesson.id, origin.frameCount - 1);
-      for (const { asked, commands: fault } of faults.filter((_, at) => (at + index) % 7 === 0)) {
-        const played = finish(playOut(origin.upTo(commandNumber), fault));
-        const { track } = played;
-        const { steps, notes } = await open(asked);
-        const captions = steps.map(({ text }) => text).join('\n');
-        const context = `${JSON.stringify(fault)}\n${captions}`;
-        const outcome = steps.at(-1)?.text ?? '';
-        const frames = steps.map(({ frame }) => frame);
-        expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
-        // One may ask for the promotion of a broker outside the ISR, and the answer is its rejection.
-        const rejected = fault.filter(
-          (command) => command.type === 'promote' && !view.partition.isr.includes(command.broker),
-        );
-        expect(
-          track.commands.filter((_, at) => at >= commandNumber && !wasApplied(track, at)),
-          context,
-        ).toEqual(rejected);
-        expect(captions.includes('cannot become leader'), context).toBe(rejected.length > 0);
-        expect(frames, context).toContain(played.faultEnd);
-        if (notes.some((note) => note.includes('about the same')))
-          expect(stalledIn(track), context).toEqual(stalledIn(without.track));
-        const losses = [lossesIn(track), lossesIn(without.track)];
-        const [, more, less] = /^(\d+) records? w\w+ lost .*?, against (\d+)/.exec(outcome) ?? [];
-        if (losses[0] === losses[1]) expect(more, context).toBeUndefined();
-        else expect([more, less], context).toEqual(losses.toSorted((a, b) => b - a).map(String));
-        expect(notes.join().includes('and then lost'), context).toBe(
-          lossesIn(track) > lossesIn(origin),
-        );
-
-        const { leader } = track.end.view.partition;
-        if (
-          origin.partitionNames.length === 0 &&
-          leader !== null &&
-          leader !== view.partition.leader
-        )
-          expect(captions, context).toMatch(
-            new RegExp(`roker ${leader}[^.]*(becomes|elected|is the new)`),
+        const without = finish(playOut(origin.upTo(commandNumber), []));
+        const { open } = await lessonOpenAt(id, origin.frameCount - 1);
+        for (const { asked, commands: fault } of new Set(dice.map((die) => chosen(faults, die)))) {
+          const played = finish(playOut(origin.upTo(commandNumber), fault));
+          const { track } = played;
+          const { steps, notes } = await open(asked);
+          const captions = steps.map(({ text }) => text).join('\n');
+          const context = `${JSON.stringify(fault)}\n${captions}`;
+          const outcome = steps.at(-1)?.text ?? '';
+          const frames = steps.map(({ frame }) => frame);
+          expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
+          // One may ask for the promotion of a broker outside the ISR, and the answer is its rejection.
+          const rejected = fault.filter(
+            (command) => command.type === 'promote' && !view.partition.isr.includes(command.broker),
           );
-        if (/No.* lost/.test(outcome)) {
-          track.perform({ type: 'advanceClock', ms: 60_000 });
-          expect(lossesIn(track), context).toBe(lossesIn(origin));
+          expect(
+            track.commands.filter((_, at) => at >= commandNumber && !wasApplied(track, at)),
+            context,
+          ).toEqual(rejected);
+          expect(captions.includes('cannot become leader'), context).toBe(rejected.length > 0);
+          expect(frames, context).toContain(played.faultEnd);
+          if (notes.some((note) => note.includes('about the same')))
+            expect(stalledIn(track), context).toEqual(stalledIn(without.track));
+          const losses = [lossesIn(track), lossesIn(without.track)];
+          const [, more, less] = /^(\d+) records? w\w+ lost .*?, against (\d+)/.exec(outcome) ?? [];
+          if (losses[0] === losses[1]) expect(more, context).toBeUndefined();
+          else expect([more, less], context).toEqual(losses.toSorted((a, b) => b - a).map(String));
+          expect(notes.join().includes('and then lost'), context).toBe(
+            lossesIn(track) > lossesIn(origin),
+          );
+
+          const { leader } = track.end.view.partition;
+          if (
+            origin.partitionNames.length === 0 &&
+            leader !== null &&
+            leader !== view.partition.leader
+          )
+            expect(captions, context).toMatch(
+              new RegExp(`roker ${leader}[^.]*(becomes|elected|is the new)`),
+            );
+          if (/No.* lost/.test(outcome)) {
+            track.perform({ type: 'advanceClock', ms: 60_000 });
+            expect(lossesIn(track), context).toBe(lossesIn(origin));
+          }
         }
-      }
-    },
-  );
+      },
+    );
+    await fc.assert(property, { numRuns: caseCount(4), endOnFailure: true });
+  });
 });

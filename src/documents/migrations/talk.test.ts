@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { memoize } from 'es-toolkit';
 import { expect, test } from 'vitest';
 import { RELEASE_0_5 } from '#compatibility/release';
 import { scenarioLoaders } from '#content/scenario-loaders';
@@ -31,8 +32,10 @@ const QUESTIONS: Readonly<Record<string, string>> = {
     'Broker 1 asks to remove broker 2 from the ISR. How late may that request arrive?',
 };
 
-const builtIn = async (id: string) =>
-  await defined(scenarioLoaders.get(id) ?? figureLoaders.get(id))();
+/** A figure's lesson is simulated whenever it is loaded. */
+const builtIn = memoize(
+  async (id: string) => await defined(scenarioLoaders.get(id) ?? figureLoaders.get(id))(),
+);
 
 async function expectKept(text: string, talk: Playlist & { lessons?: readonly Scenario[] }) {
   const written = (JSON.parse(text) as Playlist).items.filter(isStep);

@@ -6,7 +6,7 @@ import { readMarkdown } from '#documents/files/markdown/read';
 import { anyText } from '#documents/files/markdown/testing/arbitrary';
 import { readAs } from '#documents/files/read-file';
 import * as limits from '#documents/lessons/lesson-limits';
-import { IS_FULL } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openTab, type Tab } from '../testing/worlds';
 
@@ -80,7 +80,7 @@ test('whatever is typed is read back', async () => {
   );
   const text = fc.array(piece, { maxLength: 12 }).map((pieces) => RUN + pieces.join(''));
   await fc.assert(fc.property(fc.array(text, { minLength: 1, maxLength: 2 }), expectReadBack), {
-    numRuns: IS_FULL ? 2_000 : 60,
+    numRuns: caseCount(30),
   });
 });
 

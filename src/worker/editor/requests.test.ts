@@ -11,7 +11,7 @@ import { plantedDocument } from '#documents/files/testing/planted';
 import { SERVED_PREFIX } from '#base/input/served-lesson';
 import { lessonStepsOf } from '#documents/lessons/check';
 import { LESSON_BYTES_MAX } from '#documents/lessons/lesson-limits';
-import { sampled } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import type { Added, EditedLesson, OfferKind } from '../protocol/lessons';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openTab, type Tab } from '../testing/worlds';
@@ -42,6 +42,11 @@ crash 1
 wait until election
 \`\`\`
 `;
+
+/** A lesson of the course with all its parts, one with several partitions, and one of MiniKafka. */
+const BUILT_IN = ['leader-failover', 'one-crash-many-partitions', 'shrink-recover-fence'].map(
+  (id) => defined(scenarios.find((each) => each.id === id)),
+);
 
 function browser() {
   const store = new MemoryKeyValue();
@@ -171,7 +176,7 @@ test('however two tabs interleave their saves, each tab’s last text is stored'
       );
       for (const line of lastLines) expect(stored.map(({ text }) => text).join()).toContain(line);
     }),
-    { numRuns: 40, seed: 1 },
+    { numRuns: caseCount(6) },
   );
 });
 
@@ -234,9 +239,7 @@ test('a lesson that another tab has deleted is stored again by the next key', as
   expect((await newTab().ask({ type: 'loadLesson', id: editor.id })).text).toContain('More.');
 });
 
-test.each(
-  [...sampled(scenarios, 6).map(writeLesson), plantedDocument()].map((text, at) => ({ at, text })),
-)(
+test.each([...BUILT_IN.map(writeLesson), plantedDocument()].map((text, at) => ({ at, text })))(
   'stored lesson $at opens whole, and is the same once it is stored as a document',
   async ({ text }) => {
     const tab = browser()();
@@ -346,7 +349,7 @@ test('a caption among the commands is told where it belongs', async () => {
 test('every step of another scenario that has a picture can be included', async () => {
   const tab = browser()();
   const editor = await editorOf(tab, FAILOVER);
-  for (const { id: scenario } of sampled(scenarios, 12)) {
+  for (const { id: scenario } of BUILT_IN) {
     const { pictures } = await tab.ask({ type: 'stepPictures', scenarioId: scenario });
     const [from, to] = [defined(pictures[0]).label, defined(pictures.at(-1)).label];
     await editor.type(FAILOVER);
@@ -418,7 +421,7 @@ test.each(['example', 'talk', 'github', 'marp', 'slidev'])(
         ).toEqual(before);
         expect(JSON.stringify(await editor.lesson())).toMatch(/A point|A note|"ms":7\b/);
       }),
-      { numRuns: 40, seed: 1 },
+      { numRuns: caseCount(10) },
     );
   },
 );

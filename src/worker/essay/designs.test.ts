@@ -1,13 +1,15 @@
+import { memoize } from 'es-toolkit';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NINE_DAYS } from '#content/essay/bad-days';
-import { CHOICES, DECISIONS, isRejected, KAFKA_DESIGN } from '#content/essay/design';
+import { CHOICES, DECISIONS, isRejected, KAFKA_DESIGN, type Design } from '#content/essay/design';
 import { designFragment, readDesignFragment } from '#content/essay/design-link';
 import essay from '../../content/essay/essay.md?raw';
 import { BENCHES, SHOWN_IN_WORKBENCH } from '#content/essay/figures';
 import { defined } from '#sim/core/testing/defined';
-import { sampled } from '#testing/sweep';
 import type { FrameData } from '#analysis/reports/index';
-import { outcomesOf } from './replay';
+import { caseCount } from '#testing/random-cases';
+import { outcomesOf as replayDays } from './replay';
 import { storyOf } from './story';
 
 const combinations = DECISIONS.reduce(
@@ -17,7 +19,8 @@ const combinations = DECISIONS.reduce(
 );
 const designs = combinations.filter((design) => !isRejected(design));
 const nameOf = (design: object) => Object.values(design).join(' ');
-const named = designs.map((design) => [nameOf(design), design] as const);
+const outcomesOf = memoize(replayDays, { getCacheKey: nameOf });
+const anyDesign = fc.noBias(fc.constantFrom(...designs));
 
 /** Whether the brokers that a caption names are drawn as it says. */
 function isPictured(text: string, before?: FrameData, frame?: FrameData): boolean {
@@ -68,61 +71,76 @@ test('in the first workbench, only Kafka’s design gets through every day', asy
   expect(essay).toContain('Exactly one design gets through all six days');
 });
 
-test.each(named)(
-  '%s passes eight days only if it is Kafka’s, and loses on the ninth',
-  async (name, design) => {
-    const kinds = (await outcomesOf(design)).map(({ kind }) => kind);
-    expect(kinds.slice(0, 8).every((kind) => kind === 'kept')).toBe(name === nameOf(KAFKA_DESIGN));
-    expect(kinds.slice(8)).toEqual(['lost']);
-  },
-);
+async function expectOnlyKafkaToPass(design: Design): Promise<void> {
+  const name = nameOf(design);
+  const kinds = (await outcomesOf(design)).map(({ kind }) => kind);
+  expect(
+    kinds.slice(0, 8).every((kind) => kind === 'kept'),
+    name,
+  ).toBe(name === nameOf(KAFKA_DESIGN));
+  expect(kinds.slice(8), name).toEqual(['lost']);
+}
+
+test('Kafka’s design passes eight days and loses on the ninth, and no other choice in one or two decisions does', async () => {
+  for (const design of designs)
+    if (DECISIONS.filter((name) => design[name] !== KAFKA_DESIGN[name]).length <= 2)
+      await expectOnlyKafkaToPass(design);
+});
+
+test('any design passes eight days only if it is Kafka’s, and loses on the ninth', async () => {
+  await fc.assert(fc.property(anyDesign, expectOnlyKafkaToPass), { numRuns: caseCount(10) });
+});
 
 test('the model rejects the other combinations', async () => {
   for (const design of combinations.filter(isRejected))
     await expect(outcomesOf(design)).rejects.toThrow(/needs acks=all/);
 });
 
-test.each([['Kafka’s design', KAFKA_DESIGN] as const, ...sampled(named, 71, 1)])(
-  '%s has the outcomes that its pictures and captions show',
-  async (_, design) => {
-    const outcomes = await outcomesOf(design);
-    for (const [at, day] of NINE_DAYS.entries()) {
-      const { frames, captions, outcome, lost } = await storyOf(
-        { design, day },
-        SHOWN_IN_WORKBENCH,
-      );
-      const view = frames.at(-1)?.view;
-      const log =
-        view?.brokers
-          .find(({ brokerId }) => brokerId === view.partition.leader)
-          ?.log.records.map(({ value }) => value) ?? [];
-      const isSaved = captions.some(({ text }) => text.includes('“saved”'));
-      const missing = ['a', 'b', 'c', ...(isSaved ? ['d'] : [])].filter(
-        (order) => !log.includes(order),
-      );
-      const kind =
-        missing.length > 0
-          ? 'lost'
-          : new Set(log).size < log.length
-            ? 'duplicated'
-            : isSaved
-              ? 'kept'
-              : 'blocked';
-      expect({ day, lost, outcome }).toMatchObject({
-        lost: missing,
-        outcome: { kind, lost: missing.length },
-      });
-      expect(outcome).toEqual(outcomes[at]);
-      expect(
-        captions.filter(
-          ({ first, last, text }) => !isPictured(text, frames[first - 1], frames[last]),
-        ),
-        day,
-      ).toEqual([]);
-      expect(frames.slice(1).every(({ transition }) => transition.durationMs > 0)).toBe(true);
-    }
-  },
-);
+async function expectPictured(design: Design): Promise<void> {
+  const outcomes = await outcomesOf(design);
+  for (const [at, day] of NINE_DAYS.entries()) {
+    const { frames, captions, outcome, lost } = await storyOf({ design, day }, SHOWN_IN_WORKBENCH);
+    const view = frames.at(-1)?.view;
+    const log =
+      view?.brokers
+        .find(({ brokerId }) => brokerId === view.partition.leader)
+        ?.log.records.map(({ value }) => value) ?? [];
+    const isSaved = captions.some(({ text }) => text.includes('“saved”'));
+    const missing = ['a', 'b', 'c', ...(isSaved ? ['d'] : [])].filter(
+      (order) => !log.includes(order),
+    );
+    const kind =
+      missing.length > 0
+        ? 'lost'
+        : new Set(log).size < log.length
+          ? 'duplicated'
+          : isSaved
+            ? 'kept'
+            : 'blocked';
+    expect({ day, lost, outcome }).toMatchObject({
+      lost: missing,
+      outcome: { kind, lost: missing.length },
+    });
+    expect(outcome).toEqual(outcomes[at]);
+    expect(
+      captions.filter(
+        ({ first, last, text }) => !isPictured(text, frames[first - 1], frames[last]),
+      ),
+      day,
+    ).toEqual([]);
+    expect(frames.slice(1).every(({ transition }) => transition.durationMs > 0)).toBe(true);
+  }
+}
+
+test('Kafka’s design has the outcomes that its pictures and captions show', async () => {
+  await expectPictured(KAFKA_DESIGN);
+});
+
+test('any design has the outcomes that its pictures and captions show', async () => {
+  await fc.assert(fc.property(anyDesign, expectPictured), {
+    numRuns: caseCount(2),
+  });
+});
 
 test('a link names any design, and a damaged one names none', () => {
   for (const design of combinations) {

@@ -27,6 +27,9 @@ import { afterActions } from '#analysis/scenarios/attempt';
 import { conclusionOf } from '#analysis/scenarios/conclusion';
 import { labelOf } from '#analysis/scenarios/milestone-label';
 import { verdictOf } from '#analysis/scenarios/verdict';
+import { busyKafka } from '#sim/models/kafka/testing/busy';
+import { crash, start, wait } from '#sim/models/kafka/testing/commands';
+import { seeds } from '#testing/random-cases';
 import { lessonFromRun } from './from-run';
 import { proposingChallenge } from '../editor/propose-challenge';
 import { withProposedSteps } from './propose-steps';
@@ -123,35 +126,54 @@ function expectSolvable(written: Scenario, played: TrackHandle, goalFrame: numbe
   expect(conclusionOf(lesson, attempt)?.solvedAt).toEqual(expect.any(Number));
 }
 
-async function expectLessons(runOf: typeof kafkaRun, seeds: readonly number[]): Promise<void> {
-  const isGoal: boolean[] = [];
-  for (const seed of seeds) {
-    const run = await runOf(seed);
-    const lesson = await withProposedSteps(lessonFromRun(`Seed ${seed}`, run, null), run);
-    const played = await replayLesson(lesson);
-    await expectSteps(lesson, played, run);
-    for (const { commandNumber, step } of lessonStepsOf(lesson)) {
-      const frame = played.lastFrameOf(commandNumber);
-      const proposed = finish(proposingChallenge(lesson, played, frame));
-      if ('challenge' in proposed)
-        expectSolvable(withChallenge(lesson, proposed.challenge), played, frame);
-      if (/is elected|^(Elections|ISR (shrinks|expands)|No leader)/.test(step.name ?? ''))
-        isGoal.push('challenge' in proposed);
-    }
+async function checkedLessonOf(run: TrackHandle) {
+  const lesson = await withProposedSteps(lessonFromRun('Generated', run, null), run);
+  const played = await replayLesson(lesson);
+  await expectSteps(lesson, played, run);
+  /** Whether a challenge is proposed for the end of this command. If one is, it must be solvable. */
+  function isGoal(commandNumber: number): boolean {
+    const frame = played.lastFrameOf(commandNumber);
+    const proposed = finish(proposingChallenge(lesson, played, frame));
+    if ('challenge' in proposed)
+      expectSolvable(withChallenge(lesson, proposed.challenge), played, frame);
+    return 'challenge' in proposed;
   }
-  // A state that passes by itself is rightly rejected, but most changes of a leader or an ISR last.
-  expect(isGoal.filter(Boolean).length / isGoal.length).toBeGreaterThan(0.7);
+  return { steps: lessonStepsOf(lesson), isGoal };
 }
 
-const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
+// The search for a challenge takes about a second in Kafka, so each run draws one step.
+test.each(seeds(2))(
+  'Kafka run %i becomes a lesson, and a step’s challenge is solvable',
+  async (seed) => {
+    const { steps, isGoal } = await checkedLessonOf(await kafkaRun(seed));
+    isGoal(defined(steps[1 + Math.floor(chance(seed, 0) * (steps.length - 1))]).commandNumber);
+  },
+);
 
-test('generated MiniKafka runs become lessons with solvable challenges', async () => {
-  await expectLessons(miniKafkaRun, [1, 2, 3, 8]);
+test.each(seeds(8))('MiniKafka run %i becomes a lesson with solvable challenges', async (seed) => {
+  const { steps, isGoal } = await checkedLessonOf(await miniKafkaRun(seed));
+  for (const { commandNumber } of steps) isGoal(commandNumber);
 });
 
+/** The leader crashes, and rejoins the ISR after the election. */
+async function failover(): Promise<TrackHandle> {
+  const track = await openTrack('kafka', busyKafka(2_000));
+  for (const command of [wait(3_000), crash(1), wait(15_000), start(1), wait(10_000)])
+    track.perform(command);
+  return track;
+}
+
+// A state that passes by itself is rightly rejected, but most changes of a leader or an ISR last.
 test.each([
-  ['Kafka', kafkaRun],
-  ['MiniKafka', miniKafkaRun],
-] as const)('many generated %s runs become lessons with solvable challenges', async (_, runOf) => {
-  await expectLessons(runOf, SEEDS);
+  ['Kafka', async () => [await failover()]],
+  ['MiniKafka', () => Promise.all([1, 2, 3, 8].map(miniKafkaRun))],
+] as const)('in %s, most changes of a leader or an ISR can be a goal', async (_, runsOf) => {
+  const goals: boolean[] = [];
+  for (const run of await runsOf()) {
+    const { steps, isGoal } = await checkedLessonOf(run);
+    for (const { commandNumber, step } of steps)
+      if (/is elected|^(Elections|ISR (shrinks|expands)|No leader)/.test(step.name ?? ''))
+        goals.push(isGoal(commandNumber));
+  }
+  expect(goals.filter(Boolean).length / goals.length).toBeGreaterThan(0.7);
 });

@@ -8,9 +8,9 @@ import { proposeAnswers } from '#documents/lessons/propose-choices';
 import type { Probe, Scenario } from '#documents/lessons/scenario';
 import template from '#content/testing/template.md';
 import { kafkaDefinition } from '#sim/models/kafka/definition';
-import { sampled } from '#testing/sweep';
 import { replayLesson } from './replay-lesson';
 import { framesOfCommand } from '#analysis/scenarios/questions';
+import { replayed } from '#content/testing/replayed';
 import { awaitedAt, problemsIn } from '../testing/lesson-review';
 import { cutAt } from './review';
 
@@ -72,12 +72,13 @@ test.each<Scenario>([
 
 test('a step can be marked at any frame without changing what happens', async () => {
   const track = await replayLesson(failover);
+  const expected = story(track);
   let splits = 0;
   for (let frame = 0; frame < track.frameCount; frame += 1) {
     const cut = cutAt(track, frame);
     const split = await replayLesson(splitAt(failover, cut));
     splits += cut.inside === null ? 0 : 1;
-    expect(story(split), `frame ${frame}`).toEqual(story(track));
+    expect(story(split), `frame ${frame}`).toEqual(expected);
     expect(split.end.view.nowMs).toBe(track.end.view.nowMs);
     expect(split.lastFrameOf(cut.commandNumber)).toBeGreaterThanOrEqual(frame);
     expect(split.rows.nowMs[split.lastFrameOf(cut.commandNumber)]).toBe(track.rows.nowMs[frame]);
@@ -98,7 +99,8 @@ test('the model supplies the right answer first, then the old value and another'
 
 describe('problems', () => {
   test('no built-in scenario has any', async () => {
-    for (const scenario of sampled(scenarios, 8, 5)) expect(await review(scenario)).toEqual([]);
+    for (const scenario of scenarios)
+      expect(problemsIn(scenario, await replayed(scenario.id)), scenario.id).toEqual([]);
   });
 
   test('a question without a right choice and a failing check are reported where they are', async () => {

@@ -12,11 +12,9 @@ import { modelOf } from '#sim/models/index';
 import { anyWalk, walk } from '#sim/models/kafka/testing/walk';
 import { anyCluster } from '#sim/models/kafka/testing/walk-clusters';
 import { anyRun } from '#sim/models/minikafka/testing/arbitrary';
-import { sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { allFrames, openTab, testSimulation } from '../testing/worlds';
-
-const SEED = 20_250;
 
 interface RandomRun {
   readonly config: ClusterConfig;
@@ -69,7 +67,7 @@ test.each(RUNS)('any run of %s survives its file and its link', async (modelId, 
       expect(JSON.stringify(await allFrames(recipient, run.frames))).toBe(frames);
     }
   });
-  await fc.assert(property, { seed: SEED, numRuns: sampleSize(20), endOnFailure: true });
+  await fc.assert(property, { numRuns: caseCount(5), endOnFailure: true });
 });
 
 /** A text with up to three short pieces replaced. */
@@ -112,7 +110,7 @@ test.each([
         expect(await store.keys()).toEqual([]);
       },
     );
-    await fc.assert(property, { seed: SEED, numRuns: sampleSize(400) });
+    await fc.assert(property, { numRuns: caseCount(100) });
     expect([...seen].sort()).toEqual(['failed', 'opened']);
   },
 );

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { busyKafka } from '#sim/models/kafka/testing/busy';
-import { sampled } from '#testing/sweep';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openScenario } from '../testing/opened';
 import { contents, grownBranch, produce } from '../testing/stored';
@@ -28,16 +27,14 @@ const sandbox = {
   config: busyKafka(500),
 } as const;
 
-test.each(
-  sampled(
-    scenarios.map(({ id }) => id),
-    8,
-  ),
-)('the stored logs of %s are equal to its run', async (id) => {
-  const { tab, frames } = await openScenario(id);
-  expect(await stored(tab)).toMatchObject({ frame: frames - 1, undone: 0, isBehind: false });
-  expect(await compared(tab)).toMatchObject({ kind: 'equal' });
-});
+test.each(scenarios.map(({ id }) => id))(
+  'the stored logs of %s are equal to its run',
+  async (id) => {
+    const { tab, frames } = await openScenario(id);
+    expect(await stored(tab)).toMatchObject({ frame: frames - 1, undone: 0, isBehind: false });
+    expect(await compared(tab)).toMatchObject({ kind: 'equal' });
+  },
+);
 
 test('undone commands stay stored, and are compared', async () => {
   const { tab } = profile();

@@ -13,6 +13,7 @@ import { busyKafka } from '#sim/models/kafka/testing/busy';
 import { anyTopicsWalk, anyWalk, walk } from '#sim/models/kafka/testing/walk';
 import { openTrack } from '#sim/models/load';
 import { anyRun } from '#sim/models/minikafka/testing/arbitrary';
+import { caseCount } from '#testing/random-cases';
 import type { TableWindow } from '../protocol';
 import { openScenario } from '../testing/opened';
 import { fetchTableResponse } from './fetches';
@@ -104,7 +105,7 @@ test.each([
         expectFetchesOf(track);
       }
     }),
-    { numRuns: 8 },
+    { numRuns: caseCount(4) },
   );
 });
 

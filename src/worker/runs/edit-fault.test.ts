@@ -2,8 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '#sim/core/command';
 import { busyKafka } from '#sim/models/kafka/testing/busy';
-import { sampleSize } from '#testing/sweep';
 import type { FaultSpan } from '#analysis/reports/index';
+import { caseCount } from '#testing/random-cases';
 import type { RunInfo } from '../protocol';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FailingKeyValue, openTab } from '../testing/worlds';
@@ -74,7 +74,7 @@ test('any edit changes only its own bar, stores no draft, and is one step of und
       for (const { runId, faults, storage } of order.slice(1))
         expect((await tab.ask({ type })).run).toMatchObject({ runId, faults, storage });
   });
-  await fc.assert(property, { numRuns: sampleSize(24) });
+  await fc.assert(property, { numRuns: caseCount(6) });
 });
 
 test('a command after an edit is undone first, and one after its undo ends redo', async () => {

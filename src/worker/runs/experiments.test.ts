@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EXPERIMENTS, type Experiment } from '#sim/core/experiment';
 import { scoreboardOf } from '#sim/core/scoreboard-of';
-import { sampled } from '#testing/sweep';
 import { experimentCommands } from './experiments';
 import { busyKafka } from '#sim/models/kafka/testing/busy';
 import { openTrack } from '#sim/models/load';
@@ -23,21 +22,19 @@ async function after(experiment: Experiment, ...cluster: Parameters<typeof runni
 }
 
 describe('experiments', () => {
-  it.each(
-    sampled(
-      [
-        [5_000, 2_000],
-        [6_007, 2_000],
-        [3_333, 200],
-      ],
-      3,
-    ),
-  )('a crash at the worst moment after %i ms loses a record only with acks=1', async (...start) => {
-    expect((await after('worstMomentCrash', '1', ...start)).score?.lost).toBe(1);
-    const safe = await after('worstMomentCrash', 'all', ...start);
-    expect(safe.score).toMatchObject({ lost: 0, duplicated: 0, outages: 1 });
-    expect(safe.view.partition.leader).toBe(2);
-  });
+  it.each([
+    [5_000, 2_000],
+    [6_007, 2_000],
+    [3_333, 200],
+  ])(
+    'a crash at the worst moment after %i ms loses a record only with acks=1',
+    async (...start) => {
+      expect((await after('worstMomentCrash', '1', ...start)).score?.lost).toBe(1);
+      const safe = await after('worstMomentCrash', 'all', ...start);
+      expect(safe.score).toMatchObject({ lost: 0, duplicated: 0, outages: 1 });
+      expect(safe.view.partition.leader).toBe(2);
+    },
+  );
 
   it('a crash at the worst moment under acks=all loses a record when replayed with acks=1', async () => {
     const { track } = await after('worstMomentCrash', 'all');
@@ -46,7 +43,7 @@ describe('experiments', () => {
     expect(replayed.end.view.clients?.scoreboard.lost).toBe(1);
   });
 
-  it.each(sampled(EXPERIMENTS, 3))(
+  it.each(EXPERIMENTS)(
     '%s ends with a healthy cluster and loses nothing with acks=all',
     async (experiment) => {
       const { view, score, track } = await after(experiment, 'all');

@@ -8,7 +8,7 @@ import { forkAt } from '#sim/engine/fork';
 import { rowsUpTo } from '#sim/engine/rows';
 import { runsClock } from '#sim/engine/runs-clock';
 import { openTrackOf } from '#sim/engine/track-handle';
-import { sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openScenario } from '../testing/opened';
 import { produce } from '../testing/stored';
@@ -45,7 +45,7 @@ test('a fork has the frames of its run up to the one shown, and left alone the s
     expect(rest.slice(0, future.length)).toEqual(future);
   });
   // A fixed seed: a rare walk piles up thousands of messages on a held link, and settling it takes very long.
-  await fc.assert(property, { seed: 2, numRuns: sampleSize(100), endOnFailure: true });
+  await fc.assert(property, { numRuns: caseCount(20), endOnFailure: true });
 });
 
 test('preview and next event start from the frame shown', async () => {

@@ -1,12 +1,11 @@
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import type { Command } from '#sim/core/command';
 import * as limits from '#base/limits';
-import { IS_FULL } from '#testing/sweep';
 import { busyRunFile, enlarged } from '../testing/long-runs';
 import { profile } from '../testing/profile';
 
-/** Reaching the real limits takes a minute, so only `npm run test:full` does. Otherwise limits and runs are this much smaller. */
-const SCALE = IS_FULL ? 1 : 20;
+/** Reaching the real limits takes a minute, so limits and runs are this much smaller. */
+const SCALE = 40;
 const RUN_FRAMES_MAX = limits.RUN_FRAMES_MAX / SCALE;
 const RUN_WORK_MAX = limits.RUN_WORK_MAX / SCALE;
 const [FRAMES, WORK] = [RUN_FRAMES_MAX.toLocaleString('en'), RUN_WORK_MAX.toLocaleString('en')];

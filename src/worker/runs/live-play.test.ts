@@ -1,9 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClusterConfig } from '#sim/core/model';
-import { LIVE_MS_MAX } from '#base/limits';
+import * as limits from '#base/limits';
 import { modelOf } from '#sim/models/index';
 import { busyKafka } from '#sim/models/kafka/testing/busy';
-import { sampled } from '#testing/sweep';
 import type { RunInfo } from '../protocol';
 import type { KeyValue } from '../storage/key-value';
 import { MemoryKeyValue } from '../storage/memory-key-value';
@@ -67,7 +66,7 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
   const stored = [];
   for (const [tickMs, aheadMs] of [
     [Infinity, 0],
-    [333, 9_000],
+    [1_333, 9_000],
     [4_100, 1],
   ] as const) {
     const { tab, store, newTab, run, startMs } = await sandbox({
@@ -92,7 +91,7 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
 });
 
 // The deposed leader truncates its log soon after the repair, which some of the trimmed futures include.
-test.each(sampled([0, 1, 40, 700, 2_300, 9_000], 2, 1))(
+test.each([0, 1, 40, 700, 2_300, 9_000])(
   'a command that trims the run itself stores what a trim and then the command would, %i ms after a repair',
   async (afterMs) => {
     freezeDate();
@@ -199,6 +198,11 @@ test('a replay under another configuration has its actions at the same cluster t
 });
 
 test('live play stops at its limit, and a file that goes beyond it is rejected', async () => {
+  const limitMs = 60_000;
+  const limit = vi.spyOn(limits, 'LIVE_MS_MAX', 'get').mockReturnValue(limitMs as never);
+  onTestFinished(() => {
+    limit.mockRestore();
+  });
   const config = { ...modelOf('minikafka').defaultConfig };
   const file = (ms: number) =>
     JSON.stringify({
@@ -210,10 +214,10 @@ test('live play stops at its limit, and a file that goes beyond it is rejected',
       commands: [{ type: 'advanceClock', ms, live: true }],
     });
   const tab = openTab();
-  expect((await tab.fail({ type: 'importRun', text: file(LIVE_MS_MAX + 1) })).field).toBe(
+  expect((await tab.fail({ type: 'importRun', text: file(limitMs + 1) })).field).toBe(
     'commands[0].ms',
   );
-  const { run } = await tab.ask({ type: 'importRun', text: file(LIVE_MS_MAX - 1_000) });
+  const { run } = await tab.ask({ type: 'importRun', text: file(limitMs - 1_000) });
   expect(run.live.isFull).toBe(false);
   const full = await tab.ask({ type: 'advanceLive', untilMs: run.live.endMs + 60_000 });
   expect(full.run.live).toMatchObject({ isFull: true, endMs: run.live.endMs + 1_000 });

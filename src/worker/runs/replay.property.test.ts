@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '#sim/core/command';
 import type { ClusterConfig } from '#sim/core/model';
-import { sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { allFrames, openTab } from '../testing/worlds';
 
@@ -81,6 +81,6 @@ test('a stored run is replayed to the same frames, whatever was done in it and i
         expect(tab.notices).toEqual([]);
       },
     ),
-    { numRuns: sampleSize(60) },
+    { numRuns: caseCount(15) },
   );
 });

@@ -15,7 +15,6 @@ import { modelOf } from '#sim/models/index';
 import { kafkaDefaults } from '#sim/models/kafka/defaults';
 import { partitionForKey } from '#sim/models/kafka/topics/key-partition';
 import { openTrack } from '#sim/models/load';
-import { sampled } from '#testing/sweep';
 import { outcomesIn } from '#analysis/debrief/outcomes';
 import { read } from '#analysis/debrief/testing/read';
 import { explainInCluster } from '#analysis/frames/explain-in-cluster';
@@ -338,7 +337,7 @@ describe('a run with several partitions', () => {
     });
   });
 
-  test.each(sampled(EXPERIMENTS, 4))('recovers after the experiment %s', async (experiment) => {
+  test.each(EXPERIMENTS)('recovers after the experiment %s', async (experiment) => {
     const producers = [{ client: 'producer', intervalMs: 500, keys: ['a', 'b', 'c', 'd', 'e'] }];
     const config = { ...CONFIG, clients: { producers, consumers: [] } };
     const track = await trackOf([wait(3_000)], config);

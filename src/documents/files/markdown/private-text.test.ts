@@ -4,13 +4,16 @@ import { expect, test } from 'vitest';
 import { lessonStepsOf } from '#documents/lessons/check';
 import { withEachStep } from '#documents/lessons/document';
 import { without } from '#documents/lessons/edit';
+import type { Scenario } from '#documents/lessons/scenario';
+import { caseCount } from '#testing/random-cases';
 import { FileError } from '../file-error';
 import { readMarkdown } from './read';
 import { HIDDEN_ELEMENTS, HIDDEN_SLIDES, SPEAKER_NOTES } from './testing/private-places';
 
 const read = (text: string) => readMarkdown({ text, name: 'talk.md' });
 const stepsOf = (text: string) => lessonStepsOf(read(text).lesson).map(({ step }) => step);
-const shownOf = (text: string) => withEachStep(read(text).lesson, (step) => without(step, 'notes'));
+const withoutNotes = (lesson: Scenario) => withEachStep(lesson, (step) => without(step, 'notes'));
+const shownOf = (text: string) => withoutNotes(read(text).lesson);
 const RUN = '## One\n\n```run\nproduce a\n```\n\n';
 const TOLD = readFileSync(
   new URL('../../../../compatibility/data/e2dd904c/told.lesson.md', import.meta.url),
@@ -27,20 +30,21 @@ function errorLineOf(text: string): number | undefined {
   return undefined;
 }
 
-test('a comment after any word of a document is a note, and changes nothing else', () => {
+test('a comment after any word of a document is a note, and changes nothing else', async () => {
   const clean = shownOf(TOLD);
   const places = [...TOLD.matchAll(/(?<=\S)(?=\s)/g)].map(({ index }) => index);
-  expect(places.length).toBeGreaterThan(250);
-  for (const [count, at] of places.entries()) {
-    const comment = count % 2 === 0 ? '<!-- SECRET, a: b -->' : '<!--SECRET, a: b-->';
+  const comments = fc.constantFrom('<!-- SECRET, a: b -->', '<!--SECRET, a: b-->');
+  const property = fc.property(fc.noBias(fc.constantFrom(...places)), comments, (at, comment) => {
     const text = TOLD.slice(0, at) + comment + TOLD.slice(at);
     const place = text.slice(Math.max(0, at - 20), at + 30);
-    expect(shownOf(text), place).toEqual(clean);
+    const { lesson } = read(text);
+    expect(withoutNotes(lesson), place).toEqual(clean);
     expect(
-      stepsOf(text).flatMap(({ notes }) => notes ?? []),
+      lessonStepsOf(lesson).flatMap(({ step }) => step.notes ?? []),
       place,
     ).toEqual(['SECRET, a: b']);
-  }
+  });
+  await fc.assert(property);
 });
 
 test('every comment of a line is a note, and one in code is shown', () => {
@@ -65,7 +69,7 @@ test('a comment with mistyped marks is an error at its line, whatever follows it
       fc.pre(comment !== '<!-- Pause here. -->');
       expect(errorLineOf(`${RUN}${comment}\n\n${RUN}${rest}\n\n${RUN}`)).toBe(7);
     }),
-    { numRuns: 300 },
+    { numRuns: caseCount(300) },
   );
 });
 

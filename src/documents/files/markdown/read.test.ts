@@ -410,46 +410,48 @@ test('each error has its line, and says what to write', async () => {
   await expect(shown.join('\n')).toMatchFileSnapshot('testing/errors.txt');
 });
 
-test('a document past the limit is refused, and no hostile one within it breaks the reader', () => {
+test('a document past the limit is rejected', () => {
   expect(errorOf(step('produce a') + ' '.repeat(2 ** 20))).toContain('limit of 1 MiB');
-  for (const piece of [
-    '*a',
-    '[',
-    '> ',
-    '`',
-    '# a\n',
-    '```run\n```\n',
-    'a\n',
-    '"',
-    ' ',
-    '- ',
-    '{',
-    '\\',
-    'a=',
-    'a: b\n',
-    '<a ',
-    '<a "',
-    '<!--',
-    '<!---->',
-    '![',
-    '**a _',
-    '- > ',
-    '1. ',
-    '{#',
-    '|a',
-    '|-|\n',
-    '---\n',
-    ' - a\n',
-  ]) {
-    const filler = piece.repeat(piece.includes('\n') ? 5_000 : 50_000);
-    for (const text of [
-      filler + step('produce a'),
-      step(filler),
-      `${filler.slice(0, 9_000)}\n${step('produce a')}`,
-      `## ${filler}\n- ${filler}`,
-      withHead(`title: a\n${filler}`),
-      step('produce a') + block('predict isr', filler),
-    ])
-      expect(errorOf(text)).toMatch(/^(\d+: .{10,800}|It opens)\.(\nLine \d+: .{10,800}\.){0,19}$/);
-  }
+});
+
+test.each([
+  '*a',
+  '[',
+  '> ',
+  '`',
+  '# a\n',
+  '```run\n```\n',
+  'a\n',
+  '"',
+  ' ',
+  '- ',
+  '{',
+  '\\',
+  'a=',
+  'a: b\n',
+  '<a ',
+  '<a "',
+  '<!--',
+  '<!---->',
+  '![',
+  '**a _',
+  '- > ',
+  '1. ',
+  '{#',
+  '|a',
+  '|-|\n',
+  '---\n',
+  ' - a\n',
+])('no document that repeats %j breaks the reader', (piece) => {
+  // Marks on one line can nest, so there are enough to overflow the stack. Lines need only exceed the errors that are listed.
+  const filler = piece.repeat(piece.includes('\n') ? 500 : 50_000);
+  for (const text of [
+    filler + step('produce a'),
+    step(filler),
+    `${filler.slice(0, 9_000)}\n${step('produce a')}`,
+    `## ${filler}\n- ${filler}`,
+    withHead(`title: a\n${filler}`),
+    step('produce a') + block('predict isr', filler),
+  ])
+    expect(errorOf(text)).toMatch(/^(\d+: .{10,800}|It opens)\.(\nLine \d+: .{10,800}\.){0,19}$/);
 });

@@ -10,7 +10,7 @@ import type { Scenario } from '#documents/lessons/scenario';
 import { ALL_COMMANDS, MODELS } from '#sim/models/index';
 import { configSchema } from '#sim/models/kafka/config-schema';
 import { settingsOf } from '#sim/models/kafka/defaults';
-import { IS_FULL } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { writeLesson } from '../lesson-format';
 import { readAs } from '../read-file';
 import { commandUsage, readCommand, writeCommand } from './commands';
@@ -23,7 +23,7 @@ const readBack = (lesson: Scenario) =>
   readMarkdown({ text: writeMarkdown(lesson), name: null }).lesson;
 const { entries } = lessonSchema;
 const PICTURE = `data:image/svg+xml;base64,${btoa('<svg></svg>')}`;
-const numRuns = IS_FULL ? 1_000 : 40;
+const numRuns = caseCount(10);
 
 /** As the editor stores it. Null if no file could hold it. */
 function stored(lesson: unknown): Scenario | null {
@@ -39,7 +39,8 @@ async function expectSameAfterReading(lessons: fc.Arbitrary<unknown>): Promise<v
   const valid = lessons.map(stored).filter((lesson) => lesson !== null);
   await fc.assert(
     fc.property(valid, (lesson) => {
-      expect(readBack(lesson), writeMarkdown(lesson)).toEqual(lesson);
+      const text = writeMarkdown(lesson);
+      expect(readMarkdown({ text, name: null }).lesson, text).toEqual(lesson);
     }),
     { numRuns },
   );
@@ -47,8 +48,9 @@ async function expectSameAfterReading(lessons: fc.Arbitrary<unknown>): Promise<v
 
 test('every built-in scenario reads back the same, and needs no JSON', () => {
   for (const scenario of scenarios) {
-    expect(readBack(scenario)).toEqual(scenario);
-    expect(writeMarkdown(scenario), scenario.id).not.toContain('{"');
+    const text = writeMarkdown(scenario);
+    expect(readMarkdown({ text, name: null }).lesson).toEqual(scenario);
+    expect(text, scenario.id).not.toContain('{"');
   }
 });
 
@@ -79,12 +81,19 @@ describe.each([...ALL_COMMANDS])('the command %s', (type, { schema }) => {
     readCommand(JSON.stringify(command), 'kafka'),
   );
 
-  test('is one line that reads back the same, and that its usage begins like', async () => {
-    const lines = (await fc.sample(commands, { numRuns: 60, seed: 1 })).map((command) => {
-      const line = writeCommand(command);
-      expect(readCommand(line, 'kafka')).toEqual(command);
-      return line;
-    });
+  test('is one line that reads back the same', async () => {
+    await fc.assert(
+      fc.property(commands, (command) => {
+        expect(readCommand(writeCommand(command), 'kafka')).toEqual(command);
+      }),
+      { numRuns: caseCount(60) },
+    );
+  });
+
+  test('mostly begins like its usage', async () => {
+    const lines = (await fc.sample(commands, { numRuns: 60, seed: 1 })).map((command) =>
+      writeCommand(command),
+    );
     const [word = ''] = commandUsage(type).split(' ');
     expect(lines.filter((line) => line.startsWith(word)).length).toBeGreaterThan(30);
   });
@@ -158,8 +167,9 @@ describe('a random lesson reads back the same', () => {
             pictures: { 'a b.svg': PICTURE },
           }),
         );
-        expect(writeMarkdown(lesson)).not.toContain('step-fields');
-        expect(readBack(lesson), writeMarkdown(lesson)).toEqual(lesson);
+        const written = writeMarkdown(lesson);
+        expect(written).not.toContain('step-fields');
+        expect(readMarkdown({ text: written, name: null }).lesson, written).toEqual(lesson);
       }),
       { numRuns },
     );
