@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { openTrack } from '#sim/models/load';
 import { scenarios } from './catalogue';
 import { COURSE } from './course/order';
 import { testDataOf } from './course/testing/lesson-data';
 import { commandNumberOfLabel } from '#documents/lessons/check';
 import { probeCommand, sameValue, valuesOf } from '#documents/lessons/probe';
 import type { Probe } from '#documents/lessons/scenario';
+import { replayed } from './testing/replayed';
 
 /** The scenarios' questions whose answer is the value on the stage, because the point is that it does not change. By reason. */
 const UNCHANGED_ON_PURPOSE: Record<string, readonly string[]> = {
@@ -125,13 +125,12 @@ const EVENT_PROBES: readonly Probe['of'][] = [
 
 const asked = await Promise.all(
   scenarios.map(async (scenario) => {
-    const track = await openTrack(scenario.modelId, scenario.config);
-    return scenario.steps.flatMap(({ command, beat, question }) => {
-      const from = track.frameCount;
-      track.perform(command);
+    const track = await replayed(scenario.id);
+    return scenario.steps.flatMap(({ beat, question }, at) => {
       if (question === undefined) return [];
       const name = `${scenario.id}/${beat?.label ?? ''}`;
-      const frames = track.frames({ from, to: track.frameCount });
+      const from = track.lastFrameOf(at) + 1;
+      const frames = track.frames({ from, to: track.lastFrameOf(at + 1) + 1 });
       return {
         name,
         question,

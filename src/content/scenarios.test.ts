@@ -3,21 +3,12 @@ import { memoize } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import { listRecordings, recordingsFolder, recordingText } from '#hosts/cli/recordings';
 import { parseAcks } from '#sim/models/minikafka/rules/append';
-import { kafka } from '#sim/models/kafka/model';
-import { miniKafka } from '#sim/models/minikafka/model';
 import {
   commandOf,
   configOf,
   type TraceHead,
   type TraceLine,
 } from '#sim/models/minikafka/oracle/trace';
-import {
-  appendCommand,
-  createTrack,
-  frameCount,
-  framesBetween,
-  type Track,
-} from '#sim/engine/track';
 import type { Frame } from '#sim/engine/frame';
 import { lessonStepsOf, failedChecks, commandNumberOfLabel } from '#documents/lessons/check';
 import { scenarios } from './catalogue';
@@ -27,36 +18,25 @@ import { SITUATIONS } from '#documents/lessons/situations';
 import { probeCommand, sameValue } from '#documents/lessons/probe';
 import experiment from './scenarios/minikafka/shrink-recover-fence.md';
 import { CHAPTERS, type Scenario } from '#documents/lessons/scenario';
-import type { TimelineModel } from '#sim/engine/timeline-model';
+import type { TrackHandle } from '#sim/engine/track-handle';
 import { MISCONCEPTION_IDS } from '#documents/lessons/misconception-ids';
-
-function playWith<State>(model: TimelineModel<State>, scenario: Scenario) {
-  const track = createTrack(model, scenario.config);
-  for (const { command } of scenario.steps) appendCommand(track, model, command);
-  const { breaks } = track;
-  const { sentenceOf } = model;
-  return {
-    breaks,
-    sentenceOf,
-    frames: framesBetween(track, model, { from: 0, to: frameCount(track) }),
-  };
-}
+import type { TimelineModel } from '#sim/engine/timeline-model';
+import { loadModel } from '#sim/models/load';
+import { replayed } from './testing/replayed';
 
 /** What came of a scenario, and its model's words for an event. */
-interface Played
-  extends Pick<Track<unknown>, 'breaks'>, Pick<TimelineModel<unknown>, 'sentenceOf'> {
+interface Played extends Pick<TrackHandle, 'breaks'>, Pick<TimelineModel<unknown>, 'sentenceOf'> {
   readonly frames: readonly Frame[];
 }
 
-const play = memoize((scenario: Scenario): Played => {
-  switch (scenario.modelId) {
-    case miniKafka.id:
-      return playWith(miniKafka, scenario);
-    case kafka.id:
-      return playWith(kafka, scenario);
-    default:
-      throw new Error(`there is no model ${scenario.modelId}`);
-  }
+const play = memoize(async (id: string): Promise<Played> => {
+  const track = await replayed(id);
+  const { sentenceOf } = await loadModel(track.modelId);
+  return {
+    breaks: track.breaks,
+    sentenceOf,
+    frames: track.frames({ from: 0, to: track.frameCount }),
+  };
 });
 
 function framesOfCommand(frames: readonly Frame[], commandNumber: number): readonly Frame[] {
@@ -79,8 +59,8 @@ function goldenLine(
 
 describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
   'scenario %s',
-  (_id, scenario) => {
-    const { breaks, frames, sentenceOf } = play(scenario);
+  async (id, scenario) => {
+    const { breaks, frames, sentenceOf } = await play(id);
     const steps = lessonStepsOf(scenario);
     const commandNumberOf = commandNumberOfLabel(scenario);
 
@@ -219,8 +199,8 @@ function goldenOf({ id, modelId, chapter }: Scenario, text: string): string | un
 describe('golden text', () => {
   it.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
     'of %s is as committed',
-    (_id, scenario) => {
-      const { frames, sentenceOf } = play(scenario);
+    async (id, scenario) => {
+      const { frames, sentenceOf } = await play(id);
       const text = `${frames.map((frame) => goldenLine(frame, sentenceOf)).join('\n')}\n`;
       expect(text).toBe(goldenOf(scenario, text));
     },
@@ -260,7 +240,7 @@ function withoutLimit(command: object | null): object | null {
 }
 
 describe('failedChecks', () => {
-  it('names step, field, expected and got of a check that does not hold', () => {
+  it('names step, field, expected and got of a check that does not hold', async () => {
     const wrong: Scenario = {
       ...experiment,
       checks: [
@@ -270,7 +250,7 @@ describe('failedChecks', () => {
         { after: 'nowhere', expect: { leader: 1 } },
       ],
     };
-    expect(failedChecks(wrong, play(wrong).frames)).toEqual([
+    expect(failedChecks(wrong, (await play(experiment.id)).frames)).toEqual([
       { after: 'shrink', field: 'isr', expected: '[1,2]', got: '[1]' },
       {
         after: 'refuse',

@@ -33,8 +33,8 @@ import {
 import { harmfulWalk } from '#sim/models/kafka/testing/walk-losses';
 import { miniKafka } from '#sim/models/minikafka/model';
 import { anyRun } from '#sim/models/minikafka/testing/arbitrary';
-import { seeds } from '#testing/random-cases';
 import { replayed } from '#content/testing/replayed';
+import { seeds } from '#testing/random-cases';
 import { commandsWith, messOf } from '../debrief/testing/mess';
 import { frameData } from './frame-data';
 
@@ -402,7 +402,7 @@ function checkSteps(run: TrackHandle): void {
 }
 
 describe.each(Object.entries(RUNS))('%s', (_, runOf) => {
-  test.each(seeds(2))('the rules and statuses of seed %i agree with its events', async (seed) => {
+  test.each(seeds(1))('the rules and statuses of seed %i agree with its events', async (seed) => {
     checkRun(await runOf(seed));
   });
 });

@@ -2,17 +2,13 @@ import { expect, onTestFinished, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { defined } from '#sim/core/testing/defined';
 import { gradeQuestions } from '#documents/lessons/grading';
-import { openTrack } from '#sim/models/load';
 import { loadLanguageAndLessons } from '#content/load-language';
 import { choose, ENGLISH } from '#base/i18n/texts';
+import { replayed } from '#content/testing/replayed';
 import { lessonOf } from './lesson';
 
 const played = await Promise.all(
-  scenarios.map(async (scenario) => {
-    const track = await openTrack(scenario.modelId, scenario.config);
-    for (const { command } of scenario.steps) track.perform(command);
-    return { scenario, track };
-  }),
+  scenarios.map(async (scenario) => ({ scenario, track: await replayed(scenario.id) })),
 );
 
 function questionsOf(runs: typeof played) {

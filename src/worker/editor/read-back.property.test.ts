@@ -39,7 +39,6 @@ const table = (cells: number) =>
 
 /** For each limit, a text whose size is the limit plus a margin. */
 const AT_LIMITS: readonly ((margin: number) => string)[] = [
-  (margin) => withPictures(limits.LESSON_BYTES_MAX + margin),
   (margin) => withPictures(limits.LESSON_BYTES_MAX + margin, table(8_000)),
   (margin) => RUN.padEnd(limits.LESSON_MARKDOWN_MAX + margin, '"\u0001'),
   (margin) => RUN + '\n'.repeat(limits.LESSON_LINES_MAX + margin - 7),

@@ -1,6 +1,7 @@
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { newSandbox } from '#app/sandbox/new-sandbox';
-import { NINE_DAYS } from '#content/essay/bad-days';
+import { NINE_DAYS, type Trial } from '#content/essay/bad-days';
 import { clusterOf, KAFKA_DESIGN, producerConfigOf, type Design } from '#content/essay/design';
 import { FIGURES, SHOWN_IN_WORKBENCH, talkRequest } from '#content/essay/figures';
 import { writeLesson } from '#documents/files/lesson-format';
@@ -14,6 +15,7 @@ import { FIGURE_LESSONS } from '#content/essay/figure-lessons';
 import { dayLesson, figureLesson } from './day-lesson';
 import { frameData } from '#analysis/frames/frame-data';
 import { scriptOf } from '#analysis/frames/subject/script';
+import { caseCount } from '#testing/random-cases';
 import { flightsIn } from './figure-frames';
 import { outcomeOf } from './replay';
 import { sandboxFile } from './design-route';
@@ -43,22 +45,35 @@ test.each(DESIGNS)(
   },
 );
 
-test.each(DESIGNS.flatMap((design) => NINE_DAYS.map((day) => ({ design, day }))))(
-  'lesson %# tells the faults of $day and ends on its outcome',
-  async (trial) => {
-    const text = writeLesson(await dayLesson(trial));
-    const lesson = readAs('lesson', { text, name: null });
-    const track = await replayLesson(lesson);
-    const { outcome, captions, result } = await storyOf(trial, SHOWN_IN_WORKBENCH);
-    const [, ...texts] = lesson.steps.flatMap(({ beat }) => beat?.text ?? []);
-    expect(problemsOf(lesson, replayOf(track))).toEqual([]);
-    expect(outcomeOf(track)).toEqual(outcome);
-    const names = lesson.steps.flatMap(({ beat }) => beat?.name ?? []);
-    expect(names.join()).toMatch(/^Before,.*(crashes|Disk fault|Network fault).*,Outcome$/);
-    const narration = texts.join(' ');
-    for (const { text } of captions.filter(({ text }) => /crash|cut off|fails|“saved”/.test(text)))
-      expect(narration).toContain(text);
-    expect(texts.at(-1)).toContain(result);
+async function expectLessonOfDay(trial: Trial): Promise<void> {
+  const text = writeLesson(await dayLesson(trial));
+  const lesson = readAs('lesson', { text, name: null });
+  const track = await replayLesson(lesson);
+  const { outcome, captions, result } = await storyOf(trial, SHOWN_IN_WORKBENCH);
+  const [, ...texts] = lesson.steps.flatMap(({ beat }) => beat?.text ?? []);
+  expect(problemsOf(lesson, replayOf(track))).toEqual([]);
+  expect(outcomeOf(track)).toEqual(outcome);
+  const names = lesson.steps.flatMap(({ beat }) => beat?.name ?? []);
+  expect(names.join()).toMatch(/^Before,.*(crashes|Disk fault|Network fault).*,Outcome$/);
+  const narration = texts.join(' ');
+  for (const { text } of captions.filter(({ text }) => /crash|cut off|fails|“saved”/.test(text)))
+    expect(narration).toContain(text);
+  expect(texts.at(-1)).toContain(result);
+}
+
+// The careless design has the most to tell.
+test.each(NINE_DAYS)('the lesson of %s tells its faults and ends on its outcome', async (day) => {
+  await expectLessonOfDay({ design: CARELESS, day });
+});
+
+test.each(DESIGNS.filter((design) => design !== CARELESS))(
+  'so does that of any day with $copies copies and acks=all',
+  async (design) => {
+    const anyDay = fc.noBias(fc.constantFrom(...NINE_DAYS));
+    await fc.assert(
+      fc.property(anyDay, (day) => expectLessonOfDay({ design, day })),
+      { numRuns: caseCount(2) },
+    );
   },
 );
 

@@ -80,6 +80,8 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
     const last = await pauseAt(36_000);
     expect(last).toMatchObject({ runId: run.runId, commandCount: 3 });
     stored.push(await contentsOf(store, run.runId));
+    // The stored forms are equal, so one of them is reopened.
+    if (stored.length > 1) continue;
     const reopened = await newTab().ask({ type: 'openRun', runId: run.runId, frame: null });
     expect(reopened.run).toMatchObject({
       frames: last.frames,
