@@ -1,8 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { newSandbox } from '#app/sandbox/new-sandbox';
-import { NINE_DAYS, type Trial } from '#content/essay/bad-days';
+import { NINE_DAYS } from '#content/essay/bad-days';
 import { clusterOf, KAFKA_DESIGN, producerConfigOf, type Design } from '#content/essay/design';
+import type { LinkedDesign } from '#content/essay/design-link';
 import { FIGURES, SHOWN_IN_WORKBENCH, talkRequest } from '#content/essay/figures';
 import { writeLesson } from '#documents/files/lesson-format';
 import { readAs } from '#documents/files/read-file';
@@ -45,7 +46,7 @@ test.each(DESIGNS)(
   },
 );
 
-async function expectLessonOfDay(trial: Trial): Promise<void> {
+async function expectLessonOfDay(trial: LinkedDesign): Promise<void> {
   const text = writeLesson(await dayLesson(trial));
   const lesson = readAs('lesson', { text, name: null });
   const track = await replayLesson(lesson);
