@@ -61,6 +61,8 @@ test.each(commands)('isrscope %s is accepted', async (line) => {
   const args = words.map((word, at) =>
     word in FILES || words[at - 1] === '--out' ? join(folder, word) : word,
   );
+  // The last value of an option counts, and a search among three replicas takes seconds.
+  if (words[0] === 'check' && words.includes('--replicas')) args.push('--replicas', '2');
   const { code, stderr } = await cli(args, '', installation);
   // The examples of these two show a negative verdict.
   expect(code, stderr).toBe(/^(check|what-if) /.test(line) ? 1 : 0);

@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ClusterConfig } from '#sim/core/model';
 import { modelOf } from '#sim/models/index';
 import { busyKafka } from '#sim/models/kafka/testing/busy';
-import { sampled } from '#testing/sweep';
 import { createAppState } from '../shell/app-state';
 import { motionOf, reachedFrame } from '#drawing/motion';
 import { realSimulator } from './testing/real-simulator';
@@ -67,7 +66,7 @@ test.each([
   expect([player.isLive, session.run?.commandCount, session.failure]).toEqual([true, 1, null]);
 });
 
-test.each(sampled([false, true], 2))(
+test.each([false, true])(
   'an action applies at the moment shown, and play goes on (reduced motion: %s)',
   async (reducedMotion) => {
     const { session, player, commands, selector, shownMs } = await playing(busyKafka(1_000), {
@@ -99,7 +98,7 @@ test('a command in live play takes one change of the run, and the first picture 
   expect(requests.filter((type) => ['trimLive', 'perform'].includes(type))).toEqual(['perform']);
 });
 
-test.each(sampled([0, 1, 2, 3, 5, 8, 13, 21], 2, 1))(
+test.each([0, 1, 2, 3, 5, 8, 13, 21])(
   'a command after a pause %i paints after another one continues the run',
   async (paints) => {
     const { session, player, commands } = await playing(busyKafka(1_000));

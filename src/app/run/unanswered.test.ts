@@ -6,19 +6,13 @@ import { contentOf } from '#drawing/stage/content/partition';
 import { keyframeAt } from '#drawing/stage/motion/keyframe';
 import { framesOf } from '#drawing/stage/testing/frames';
 import { scenarios } from '#content/catalogue';
-import { COURSE } from '#content/course/order';
-import { CHAPTER_LESSONS } from '#content/chapter';
 import { STAGE_COLUMNS } from '#base/limits';
 import { defined } from '#sim/core/testing/defined';
-import { sampled } from '#testing/sweep';
 import cards from '#texts/cards';
 import type { QuestionInfo } from '#analysis/reports/index';
 import { openTab } from '#worker/testing/worlds';
 import type { Moment } from '#drawing/moment';
 import { beforeAnswers, hasAskedLoss } from './unanswered';
-
-const lessons: string[] = [...COURSE, ...CHAPTER_LESSONS.map(({ id }) => id)];
-const others = scenarios.map(({ id }) => id).filter((id) => !lessons.includes(id));
 
 async function opened(scenarioId: string) {
   const tab = openTab({ scenarios });
@@ -63,7 +57,7 @@ function tellingRows(moment: Moment, { about, choices }: QuestionInfo): string[]
   return [...lines, ...(rule?.verdict && rule.verdict !== '?' ? [rule.verdict] : [])];
 }
 
-test.each([...lessons, ...sampled(others, 12)])('%s gives no answer away', async (id) => {
+test.each(scenarios.map(({ id }) => id))('%s gives no answer away', async (id) => {
   const { run, momentOf } = await opened(id);
   for (const question of run.questions) {
     expect(

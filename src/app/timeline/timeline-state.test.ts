@@ -1,8 +1,9 @@
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { COURSE } from '#content/course/order';
 import { defined } from '#sim/core/testing/defined';
-import { sampled } from '#testing/sweep';
+import { caseCount, SEED } from '#testing/random-cases';
 import { createRunContext } from '../run/context';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createUiContext } from '../ui/context';
@@ -31,7 +32,12 @@ const others = scenarios
   .map(({ id }) => id)
   .filter((id) => !(COURSE as readonly string[]).includes(id));
 
-test.each([...COURSE, ...sampled(others, 6)])(
+const drawn = await fc.sample(fc.noBias(fc.constantFrom(...others)), {
+  seed: SEED,
+  numRuns: caseCount(5),
+});
+
+test.each([...COURSE, ...drawn])(
   'the timeline of %s fits, and gives no answer away',
   async (id) => {
     const { context, session, run, timeline } = await open(id);

@@ -1,25 +1,47 @@
 import { range } from 'd3';
-import { beforeAll, describe, expect, test } from 'vitest';
+import * as fc from 'fast-check';
+import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
+import { COURSE } from '#content/course/order';
 import type { Highlight } from '#sim/core/subject';
 import { loadLanguage } from '#base/i18n/load';
-import { choose } from '#base/i18n/texts';
-import { sampled } from '#testing/sweep';
+import { choose, ENGLISH } from '#base/i18n/texts';
+import { caseCount, SEED, seeds } from '#testing/random-cases';
 import type { FrameData } from '#analysis/reports/index';
-import { ARTBOARDS, artboardFor, scaleIn } from './artboards/artboards';
+import { ARTBOARDS, artboardFor, scaleIn, type ArtboardName } from './artboards/artboards';
+import type { Picture } from './artboards/picture';
 import type { Mark } from './marks/mark';
 import { marksAtRest, marksBetween } from './motion/between';
-import { picturesOn } from './pictures';
+import { keyframeAt } from './motion/keyframe';
+import { pictureOf, picturesOn } from './pictures';
 import { flawsOf } from './testing/flaws';
-import { framesOf, sandboxFrames, stepsIn } from './testing/frames';
+import { framesOf, sandboxFrames } from './testing/frames';
 
-const RANDOM = range(1, 4).flatMap((seed) =>
-  range(1, 7).map((brokers) => ({
-    name: `${brokers}-${seed}`,
-    load: () => sandboxFrames(brokers, seed),
-  })),
-);
-const SCRIPTED = scenarios.map(({ id }) => ({ name: id, load: () => framesOf(id) }));
+/** A sandbox of each size from one to six brokers, in turn. */
+const RANDOM = seeds(6).map((seed) => {
+  const brokers = 1 + (seed % 6);
+  return { name: `${brokers} brokers, seed ${seed}`, load: () => sandboxFrames(brokers, seed) };
+});
+
+const course: readonly string[] = COURSE;
+const OTHERS = scenarios.map(({ id }) => id).filter((id) => !course.includes(id));
+const anyOther = fc.noBias(fc.constantFrom(...OTHERS));
+const drawn = await fc.sample(anyOther, { seed: SEED, numRuns: caseCount(2) });
+const SCRIPTED = [...new Set([...COURSE, ...drawn])].map((id) => ({
+  name: id,
+  load: () => framesOf(id),
+}));
+
+const ALL_ARTBOARDS = Object.keys(ARTBOARDS) as ArtboardName[];
+/** The other artboards leave things out. */
+const SHOWING_SUBJECTS: readonly ArtboardName[] = [
+  'wide',
+  'slide',
+  'tall',
+  'square',
+  'low',
+  'pair',
+];
 
 /** A step about a highlight has a mark whose key begins like this. */
 const SHOWN_BY: Partial<Record<Highlight, RegExp>> = {
@@ -32,49 +54,59 @@ const SHOWN_BY: Partial<Record<Highlight, RegExp>> = {
   leaderEpoch: /^(epoch|tile|controller card)/,
 };
 
-describe.each([...sampled(SCRIPTED, 12), ...sampled(RANDOM, 5)])('$name', ({ load }) => {
+/** What a step is about, but its picture does not show. */
+function missingIn({ marks }: Picture, { subject, staging, index }: FrameData): string[] {
+  if (!subject.isNamed || index === 0) return [];
+  const wanted = [
+    ...subject.highlights.flatMap((each) =>
+      staging.withheld.includes(each) ? [] : (SHOWN_BY[each] ?? []),
+    ),
+    ...subject.brokers.map((broker) => new RegExp(`^row ${broker}$`)),
+  ];
+  return wanted
+    .filter((mark) => !marks.some(({ key }) => mark.test(key)))
+    .map((mark) => `${mark.source} is not drawn`);
+}
+
+/** The flaws of the frames' pictures at rest, in both languages. */
+async function flawsOn(artboards: readonly ArtboardName[], frames: readonly FrameData[]) {
+  const flaws: string[] = [];
+  for (const language of ['zh', 'en'] as const) {
+    choose(await loadLanguage(language));
+    for (const name of artboards)
+      for (const frame of frames) {
+        const keyframe = keyframeAt({ before: null, frame }, Infinity, true);
+        const picture = pictureOf(keyframe, ARTBOARDS[name]);
+        const missing = SHOWING_SUBJECTS.includes(name) ? missingIn(picture, frame) : [];
+        for (const flaw of [...flawsOf(picture), ...missing])
+          flaws.push(`${language} ${name} ${frame.index}: ${flaw}`);
+      }
+  }
+  return flaws;
+}
+
+afterEach(() => {
+  choose(ENGLISH);
+});
+
+test.each(OTHERS)(
+  'each step of %s is readable and shows its subject, on a laptop and a phone',
+  async (id) => {
+    const steps = (await framesOf(id)).filter(({ subject }) => subject.isNamed);
+    expect(await flawsOn(['wide', 'tall'], steps)).toEqual([]);
+  },
+);
+
+describe.each([...SCRIPTED, ...RANDOM])('$name', ({ load }) => {
   let frames: readonly FrameData[] = [];
   beforeAll(async () => {
     frames = await load();
   });
 
-  test.each(['zh', 'en'] as const)(
-    'words and numbers are large enough and stay in their boxes, and nothing covers them (%s)',
-    async (language) => {
-      choose(await loadLanguage(language));
-      const chosen = frames.filter(({ subject, index }) => subject.isNamed || index % 25 === 0);
-      const flaws = Object.entries(ARTBOARDS).flatMap(([name, art]) => {
-        const pictureAt = picturesOn(art);
-        return chosen.flatMap((frame) =>
-          flawsOf(pictureAt({ before: null, frame }, Infinity, true)).map(
-            (flaw) => `${name} ${frame.index}: ${flaw}`,
-          ),
-        );
-      });
-      expect(flaws).toEqual([]);
-    },
-  );
-
-  test.each(['wide', 'slide', 'tall', 'square', 'low', 'pair'] as const)(
-    'a step’s subject is drawn on the %s artboard',
-    (name) => {
-      const pictureAt = picturesOn(ARTBOARDS[name]);
-      const missing = stepsIn(frames).flatMap((frame) => {
-        const keys = pictureAt({ before: null, frame }, Infinity, true).marks.map(({ key }) => key);
-        const { highlights, brokers } = frame.subject;
-        const wanted = [
-          ...highlights.flatMap((each) =>
-            frame.staging.withheld.includes(each) ? [] : (SHOWN_BY[each] ?? []),
-          ),
-          ...brokers.map((broker) => new RegExp(`^row ${broker}$`)),
-        ];
-        return wanted
-          .filter((mark) => !keys.some((key) => mark.test(key)))
-          .map((mark) => `${frame.index}: ${mark.source}`);
-      });
-      expect(missing).toEqual([]);
-    },
-  );
+  test('on every artboard, words are large enough, stay in their boxes and are not covered, and a step’s subject is drawn', async () => {
+    const chosen = frames.filter(({ subject, index }) => subject.isNamed || index % 25 === 0);
+    expect(await flawsOn(ALL_ARTBOARDS, chosen)).toEqual([]);
+  });
 
   test('nothing jumps: a phase begins and ends with its keyframes, and moves in small steps', () => {
     const art = ARTBOARDS.wide;
@@ -103,19 +135,23 @@ describe.each([...sampled(SCRIPTED, 12), ...sampled(RANDOM, 5)])('$name', ({ loa
 const STILLS = 30;
 
 function placesOf(marks: readonly Mark[]) {
-  return new Map(
-    marks
-      .filter(({ key, opacity = 1 }) => opacity > 0.9 && !/^(ground|edge) /.test(key))
-      .map(({ key, x, y }) => [key, { x, y }]),
-  );
+  const places = new Map<string, { x: number; y: number }>();
+  for (const mark of marks) {
+    const { key, opacity = 1 } = mark;
+    if (opacity > 0.9 && !key.startsWith('ground ') && !key.startsWith('edge '))
+      places.set(key, { x: mark.x, y: mark.y });
+  }
+  return places;
 }
 
 /** The marks that move further than `most`. If that is next to nothing, no mark may appear or vanish either. */
 function movedBetween(one = placesOf([]), other = placesOf([]), most = 0): string[] {
-  return [...new Set([...one.keys(), ...other.keys()])].filter((key) => {
-    const [was, is] = [one.get(key), other.get(key)];
-    return was && is ? Math.hypot(is.x - was.x, is.y - was.y) > most : most < 1;
-  });
+  const moved = most < 1 ? [...other.keys()].filter((key) => !one.has(key)) : [];
+  for (const [key, was] of one) {
+    const is = other.get(key);
+    if (is ? Math.hypot(is.x - was.x, is.y - was.y) > most : most < 1) moved.push(key);
+  }
+  return moved;
 }
 
 test.each([

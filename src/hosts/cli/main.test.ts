@@ -3,13 +3,13 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from '#documents/files/testing/samples';
 import { writeLesson } from '#documents/files/lesson-format';
 import { identify, readAs } from '#documents/files/read-file';
 import { scenarios } from '#content/catalogue';
 import scenario from '#content/scenarios/minikafka/shrink-recover-fence.md';
-import { sampled } from '#testing/sweep';
+import * as limits from '#base/limits';
 import { openTab } from '#worker/testing/worlds';
 import { printRun } from './run';
 import { serveFolder } from './static-server';
@@ -150,9 +150,13 @@ describe('run', () => {
   });
 
   test('rejects a run that exceeds a limit, and names the limit', async () => {
+    const limit = vi.spyOn(limits, 'RUN_FRAMES_MAX', 'get').mockReturnValue(5_000 as never);
+    onTestFinished(() => {
+      limit.mockRestore();
+    });
     const { code, stdout, stderr } = await cli(['run', '-'], busyRunFile([TEN_MINUTES], true));
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-    expect(stderr).toContain('the limit of 500,000 frames. Advance the clock by less time');
+    expect(stderr).toContain('the limit of 5,000 frames. Advance the clock by less time');
   });
 
   test('replays the scenarios of a playlist', async () => {
@@ -161,9 +165,13 @@ describe('run', () => {
     expect(await cli(['run', file('talk.json', PLAYLIST)])).toMatchObject({ code: 0, stdout });
   });
 
-  test('finds that every built-in scenario meets its expectations', async () => {
-    for (const { id } of sampled(scenarios, 8, 6))
-      expect(await cli(['run', id]), id).toMatchObject({ code: 0, stderr: '' });
+  // src/content checks the expectations of every scenario.
+  test.each([
+    ['of Kafka', 'leader-failover'],
+    ['with several partitions', 'topic-across-brokers'],
+    ['of MiniKafka', 'shrink-recover-fence'],
+  ])('finds that a built-in scenario %s meets its expectations', async (_, id) => {
+    expect(await cli(['run', id])).toMatchObject({ code: 0, stderr: '' });
   });
 
   test('reports an expectation that fails', async () => {

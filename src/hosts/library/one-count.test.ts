@@ -8,11 +8,11 @@ import { outcomeText } from '#content/essay/outcome';
 import { defined } from '#sim/core/testing/defined';
 import { finish } from '#sim/engine/finish';
 import { finalScoreboard } from '#sim/engine/partitions/totals';
+import type { TrackHandle } from '#sim/engine/track-handle';
 import { faultsFor, WHAT_IF_FAULTS } from '#documents/lessons/what-if';
 import { anyPlainCluster } from '#sim/models/kafka/testing/walk-clusters';
 import { harmfulWalk } from '#sim/models/kafka/testing/walk-losses';
-import { openTrack } from '#sim/models/load';
-import { sampled } from '#testing/sweep';
+import { caseCount, SEED, seeds } from '#testing/random-cases';
 import { compareRuns } from '#analysis/compare/compare-runs';
 import { namesByTitle } from '#analysis/compare/run-names';
 import { DebriefCase } from '#analysis/debrief/debrief-case';
@@ -24,9 +24,7 @@ import { answerOf } from '#analysis/what-if/answer';
 import { playOut } from '#analysis/what-if/play-out';
 import { summaryOf } from './summary';
 import { fatesFromLogs } from './testing/from-logs';
-
-const seeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
-const WALKS = sampled(seeds(600), 6);
+import { harmfulRun, played as trackOf } from './testing/runs';
 
 const WORDS = {
   lost: { summary: /(was|were|then) lost/, headline: /and then lost/ },
@@ -34,13 +32,6 @@ const WORDS = {
   reordered: { summary: /(was|were) reordered/, headline: /out of order/ },
 };
 const KINDS = ['lost', 'duplicated', 'reordered'] as const;
-
-async function walked(...walk: Parameters<typeof harmfulWalk>) {
-  const { config, commands } = await harmfulWalk(...walk);
-  const track = await openTrack('kafka', config);
-  for (const command of commands) track.perform(command);
-  return track;
-}
 
 const namesIn = (text: string) => [...text.matchAll(/“(.*?)”/g)].map(([, name]) => name);
 const countIn = (headline: string) => Number(/^(\d+) records/.exec(headline)?.[1] ?? 1);
@@ -54,8 +45,7 @@ function expectLine(sentences: readonly string[], words: RegExp, records: readon
   expect(new Set(names).size).toBe(records.length > 10 ? 1 : records.length);
 }
 
-test.each(WALKS)('the scoreboard, the summary and the debriefs of walk %i', async (seed) => {
-  const track = await walked(seed);
+function expectOneCount(track: TrackHandle): void {
   const fates = fatesFromLogs(track);
   const { sentences, isAllClear } = summaryOf(track);
   const upTo = track.frameCount - 1;
@@ -80,26 +70,32 @@ test.each(WALKS)('the scoreboard, the summary and the debriefs of walk %i', asyn
     expect(fates.acknowledged).toEqual(expect.arrayContaining(calledAcknowledged.flatMap(namesIn)));
   }
   expectLine(sentences, /from every broker/, fates.vanished);
+}
+
+test.each(seeds(4))('the scoreboard, the summary and the debriefs of walk %i', async (seed) => {
+  expectOneCount(await harmfulRun(seed));
 });
 
-test('the walks have every fate, wiped disks and old versions', async () => {
+test('they also agree on every fate, with wiped disks and in old versions', async () => {
   const missing = new Set([
     ...[/acknowledged records? \w+ lost/, /then lost/, /duplicated:/, /reordered:/, /every broker/],
     ...[/^wiped new.* lost:/s, /^wiped old.* lost:/s],
   ]);
-  for (const seed of WALKS) {
-    if (missing.size === 0) break;
-    const track = await walked(seed);
+  for (let seed = 1; seed <= 600 && missing.size > 0; seed += 1) {
+    const track = await harmfulRun(seed);
     const isWiped = track.commands.some(({ type }) => type === 'loseLog');
     const isOld = 'kafka' in track.config && !track.config.kafka.behaviour.strictMinIsr;
     const text = [isWiped ? 'wiped' : '', isOld ? 'old' : 'new', ...summaryOf(track).sentences];
-    for (const words of missing) if (words.test(text.join(' '))) missing.delete(words);
+    const met = [...missing].filter((words) => words.test(text.join(' ')));
+    if (met.length > 0) console.log('MET', seed, track.frameCount, met);
+    if (met.length > 0) expectOneCount(track);
+    for (const words of met) missing.delete(words);
   }
   expect([...missing]).toEqual([]);
 });
 
-test.each(sampled(seeds(200), 8))('a what-if at the end of walk %i', async (seed) => {
-  const track = await walked(seed, anyPlainCluster);
+test.each(seeds(3))('a what-if at the end of walk %i', async (seed) => {
+  const track = trackOf({ modelId: 'kafka', ...(await harmfulWalk(seed, anyPlainCluster)) });
   const { view } = track.end;
   const faults = view.brokers.flatMap(({ brokerId }) => {
     const offered = faultsFor(brokerId, view, track.partitionNames.length > 0);
@@ -145,7 +141,7 @@ const anyTrial = fc.record({
   day: fc.constantFrom(...NINE_DAYS),
 });
 
-test.each(sampled(await fc.sample(fc.noBias(anyTrial), { seed: 1, numRuns: 240 }), 8))(
+test.each(await fc.sample(fc.noBias(anyTrial), { seed: SEED, numRuns: caseCount(6) }))(
   'the essay’s verdict on design %# and $day',
   async (trial) => {
     const { lost, duplicated } = fatesFromLogs(await replayTrial(trial));

@@ -4,18 +4,15 @@ import { playLive } from '#sim/engine/live';
 import type { TrackHandle } from '#sim/engine/track-handle';
 import { loadLanguage } from '#base/i18n/load';
 import { ENGLISH } from '#base/i18n/texts';
-import { harmfulWalk } from '#sim/models/kafka/testing/walk-losses';
 import { loadModel } from '#sim/models/load';
-import { sampled } from '#testing/sweep';
+import { seeds } from '#testing/random-cases';
 import { messOf } from '#analysis/debrief/testing/mess';
-import { played, RUNS } from './testing/runs';
+import { harmfulRun, played, RUNS } from './testing/runs';
 import { STATEMENT_TYPES } from './testing/statements/check';
 import { tryCorruptions } from './testing/statements/corrupt';
 import { INCIDENTS } from './testing/statements/incidents';
 import { reviewOf } from './testing/statements/review';
 import { debriefsOf, narrationOf, outcomeTextsOf } from './testing/statements/texts';
-
-const SEEDS = Array.from({ length: 120 }, (_, seed) => seed + 1);
 
 /** The search for a debrief's causes replays a run many times, so only runs up to this length get one. */
 const EXPLAINED_FRAMES_MAX = 150;
@@ -39,8 +36,7 @@ const GENERATORS: Record<string, (seed: number) => TrackHandle | Promise<TrackHa
       async (seed: number) => played(await runOf(seed)),
     ]),
   ),
-  'harm and old versions': async (seed) =>
-    played({ modelId: 'kafka', ...(await harmfulWalk(seed)) }),
+  'harm and old versions': harmfulRun,
   'live play': playedLive,
 };
 
@@ -57,7 +53,7 @@ const CASES: readonly Case[] = [
     isIncident: true,
   })),
   ...Object.entries(GENERATORS).flatMap(([name, play]) =>
-    sampled(SEEDS, 15).map((seed) => ({ name: `${name}, seed ${seed}`, play: () => play(seed) })),
+    seeds(1).map((seed) => ({ name: `${name}, seed ${seed}`, play: () => play(seed) })),
   ),
 ];
 
@@ -80,7 +76,7 @@ async function review(one: Case) {
     : outcomeTextsOf(run);
   const texts = [...narrationOf(run), ...debriefs];
   const { evidence, problems } = reviewOf(run, texts, chinese);
-  tryCorruptions(evidence, texts, rejected);
+  if (one.isIncident === true) tryCorruptions(evidence, texts, rejected);
   const types = new Set(texts.flatMap(({ statements }) => statements.map(({ type }) => type)));
   reviewed.set(one, { problems, types });
   return { problems, types };

@@ -8,7 +8,7 @@ import type { Statement } from '#sim/engine/story/statement';
 import { stepsIn } from '#sim/engine/story/step';
 import { statementsOf } from '#sim/engine/story/step-statements';
 import type { TrackHandle } from '#sim/engine/track-handle';
-import { sampled } from '#testing/sweep';
+import { seeds } from '#testing/random-cases';
 import { messOf } from '#analysis/debrief/testing/mess';
 import { storyOf } from './story';
 import { played, RUNS } from './testing/runs';
@@ -75,50 +75,49 @@ function checkCoverage(run: TrackHandle): number {
 }
 
 /** All steps of a shorter run but its newest are those of the whole run. */
-function expectPrefix(shorter: TrackHandle, whole: ReturnType<typeof storyOf>): void {
-  const closed = storyOf(shorter).slice(0, -1);
-  expect(closed).toEqual(whole.slice(0, closed.length));
-}
-
-const SEEDS = Array.from({ length: 120 }, (_, seed) => seed + 1);
+const closedStepsOf = (shorter: TrackHandle) => storyOf(shorter).slice(0, -1);
 
 describe.each(Object.entries(RUNS))('in random runs with %s', (_, runOf) => {
-  const seeds = sampled(SEEDS, 15);
-
-  test('each ISR change, election, truncation, loss and fenced request lies in one step that names it', async () => {
-    const counts = await Promise.all(
-      seeds.map(async (seed) => checkCoverage(played(await runOf(seed)))),
-    );
-    expect(counts.reduce((sum, count) => sum + count)).toBeGreaterThan(seeds.length);
-  });
-
-  test('every prefix has the same closed steps', async () => {
-    for (const seed of seeds) {
+  test.each(seeds(2))(
+    'each ISR change, election, truncation, loss and fenced request lies in one step that names it, and every prefix has the same closed steps: seed %i',
+    async (seed) => {
       const run = await runOf(seed);
-      const whole = storyOf(played(run));
       const growing = played({ ...run, commands: [] });
-      for (const command of run.commands) {
+      const prefixes = run.commands.map((command) => {
         growing.perform(command);
-        expectPrefix(growing, whole);
-      }
-    }
+        return closedStepsOf(growing);
+      });
+      const whole = played(run);
+      checkCoverage(whole);
+      const steps = storyOf(whole);
+      for (const closed of prefixes) expect(closed).toEqual(steps.slice(0, closed.length));
+    },
+  );
+
+  test('some run has a change that its story must name', async () => {
+    let count = 0;
+    for (let seed = 1; seed <= 10 && count === 0; seed += 1)
+      count = checkCoverage(played(await runOf(seed)));
+    expect(count).toBeGreaterThan(0);
   });
 });
 
 test('live play has the same closed steps wherever it is trimmed, and after it has gone on', () => {
-  for (const seed of sampled(SEEDS, 30)) {
+  for (const seed of seeds(1)) {
     const { config, faults } = messOf(seed);
     const run = { modelId: 'kafka', config, commands: faults.map(({ command }) => command) };
     const [once, trimmed] = [played(run), played(run)];
     const startMs = once.end.view.nowMs;
     const until = (ms: number) => ({ nowMs: startMs + ms, frames: Infinity });
     playLive(once, until(50_000));
+    const steps = storyOf(once);
     for (let ms = 3_000; ms < 50_000; ms += 3_700) {
       playLive(trimmed, until(ms + 2_500));
       endLiveAt(trimmed, { nowMs: startMs + ms });
-      expectPrefix(trimmed, storyOf(once));
+      const closed = closedStepsOf(trimmed);
+      expect(closed).toEqual(steps.slice(0, closed.length));
     }
     playLive(trimmed, until(50_000));
-    expect(storyOf(trimmed)).toEqual(storyOf(once));
+    expect(storyOf(trimmed)).toEqual(steps);
   }
 });

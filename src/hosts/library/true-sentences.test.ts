@@ -1,11 +1,11 @@
 // A sentence about an event must hold in its own run, also under the rules of an older version.
+import { memoize } from 'es-toolkit';
 import { expect, test } from 'vitest';
 import { brokerOf, isUp, linkOf } from '#sim/core/view';
 import type { Frame } from '#sim/engine/frame';
 import { eachPartition } from '#sim/engine/partitions/each-partition';
-import { harmfulWalk } from '#sim/models/kafka/testing/walk-losses';
-import { openTrack } from '#sim/models/load';
-import { sampled } from '#testing/sweep';
+import { seeds } from '#testing/random-cases';
+import { harmfulRun } from './testing/runs';
 
 /** Whether a claim about a broker and a number holds, given the frames from its own on. */
 type Check = (frames: readonly [Frame, ...Frame[]], broker: number, number: number) => boolean;
@@ -57,33 +57,42 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   ],
 ];
 
-test('what an event’s sentence claims is true of the run', async () => {
+/** The claims that the sentences of a walk make, and the sentences that are false. */
+const claimsOf = memoize(async (seed: number) => {
   const checked = new Set<RegExp>();
-  for (const seed of sampled(
-    Array.from({ length: 600 }, (_, index) => index + 1),
-    10,
-  )) {
-    const { config, commands } = await harmfulWalk(seed);
-    const run = await openTrack('kafka', config);
-    for (const command of commands) run.perform(command);
-    for (const track of eachPartition(run)) {
-      const frames = track.frames({ from: 0, to: track.frameCount });
-      // In the frames of other partitions, only time passes.
-      for (const frame of frames.filter(({ event }) => event.type !== 'ClockAdvanced')) {
-        const sentence = track.sentenceOf(frame.event, frame.before.view, frame.after.view);
-        for (const [pattern, holds] of CLAIMS) {
-          const [, broker, number] = pattern.exec(sentence) ?? [];
-          if (broker === undefined) continue;
-          checked.add(pattern);
-          const isTrue = holds(
-            [frame, ...frames.slice(frame.index + 1)],
-            Number(broker),
-            Number(number),
-          );
-          expect(isTrue, `walk ${seed}, frame ${frame.index}: ${sentence}`).toBe(true);
-        }
+  const untrue: string[] = [];
+  const run = await harmfulRun(seed);
+  for (const track of eachPartition(run)) {
+    const frames = track.frames({ from: 0, to: track.frameCount });
+    // In the frames of other partitions, only time passes.
+    for (const frame of frames.filter(({ event }) => event.type !== 'ClockAdvanced')) {
+      const sentence = track.sentenceOf(frame.event, frame.before.view, frame.after.view);
+      for (const [pattern, holds] of CLAIMS) {
+        const [, broker, number] = pattern.exec(sentence) ?? [];
+        if (broker === undefined) continue;
+        checked.add(pattern);
+        const isTrue = holds(
+          [frame, ...frames.slice(frame.index + 1)],
+          Number(broker),
+          Number(number),
+        );
+        if (!isTrue) untrue.push(`walk ${seed}, frame ${frame.index}: ${sentence}`);
       }
     }
   }
-  expect(CLAIMS.map(([pattern]) => pattern).filter((pattern) => !checked.has(pattern))).toEqual([]);
+  return { checked, untrue };
+});
+
+test.each(seeds(4))('what an event’s sentence claims is true of walk %i', async (seed) => {
+  expect((await claimsOf(seed)).untrue).toEqual([]);
+});
+
+test('each claim is made in some walk, and is true there', async () => {
+  let missing = CLAIMS.map(([pattern]) => pattern);
+  for (let seed = 1; seed <= 600 && missing.length > 0; seed += 1) {
+    const { checked, untrue } = await claimsOf(seed);
+    expect(untrue).toEqual([]);
+    missing = missing.filter((pattern) => !checked.has(pattern));
+  }
+  expect(missing).toEqual([]);
 });

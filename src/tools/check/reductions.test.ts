@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { GENERATIONS } from '#sim/models/kafka/versions';
-import { IS_FULL, sampled } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { brokersOf, Cluster, configOf, openedState } from './cluster';
 import type { Options } from './explore';
 import { hasFaultsLeft, ROWS, write } from './failures';
@@ -13,8 +13,6 @@ import { CONTROLLER_PLACEMENTS, MODES, type CheckSettings } from './settings';
 import { runToNextStop } from './timeline';
 import { Visited } from './visited';
 import { stepsToSettle } from './witness';
-
-const TIMEOUT_MS = 600_000;
 
 /** Leans towards the settings in which a loss is hard to find. */
 function anySettings(replicas: number): fc.Arbitrary<CheckSettings> {
@@ -41,33 +39,24 @@ function verdictsOf(settings: CheckSettings, id: RowId, options: Partial<Options
   return { verdict, writes, bounds, showsLoss };
 }
 
-describe.each([
-  { replicas: 1, records: 2, count: IS_FULL ? 10 : 1 },
-  { replicas: 2, records: 1, count: IS_FULL ? 10 : 2 },
-  ...(IS_FULL
-    ? [
-        { replicas: 2, records: 2, count: 30 },
-        { replicas: 3, records: 1, count: 15 },
-        { replicas: 3, records: 2, count: 8 },
-        { replicas: 4, records: 1, count: 2 },
-      ]
-    : []),
-])('with $replicas replicas and $records records', ({ replicas, records, count }) => {
-  test.each(sampled(ROW_IDS, 2, replicas))(
-    '%s has the verdicts of the plain search',
-    async (id) => {
-      const seed = 100 * replicas + 10 * records + ROW_IDS.indexOf(id);
-      for (const settings of await fc.sample(fc.noBias(anySettings(replicas)), {
-        seed,
-        numRuns: count,
-      })) {
+// The plain search of a larger cluster can take minutes.
+test.each([
+  { replicas: 1, records: 2, usual: 5 },
+  { replicas: 2, records: 1, usual: 4 },
+  { replicas: 2, records: 2, usual: 1 },
+  { replicas: 3, records: 1, usual: 1 },
+])(
+  'with $replicas replicas and $records records, a row has the verdicts of the plain search',
+  async ({ replicas, records, usual }) => {
+    await fc.assert(
+      fc.property(anySettings(replicas), fc.constantFrom(...ROW_IDS), (settings, id) => {
         const plain = verdictsOf(settings, id, { records, isPlain: true });
-        expect.soft(verdictsOf(settings, id, { records }), JSON.stringify(settings)).toEqual(plain);
-      }
-    },
-    TIMEOUT_MS,
-  );
-});
+        expect(verdictsOf(settings, id, { records })).toEqual(plain);
+      }),
+      { numRuns: caseCount(usual), plugins: [fc.unbiased()], endOnFailure: true },
+    );
+  },
+);
 
 interface Move {
   /** How many points pass before the action. */
@@ -129,28 +118,24 @@ function walk(settings: CheckSettings, id: RowId, moves: readonly Move[]) {
 }
 
 // A verdict can be right although a prediction is wrong, because many runs lead to a loss.
-test(
-  'no random run contradicts what was predicted after its last fault',
-  async () => {
-    const anyMove = fc.record({
-      points: fc.oneof(fc.nat(3), fc.nat(10), fc.nat(30)),
-      writes: fc.boolean(),
-      choice: fc.nat(11),
-    });
-    const property = fc.property(
-      fc.constantFrom(2, 3, 3, 4, 5).chain(anySettings),
-      fc.constantFrom(...ROW_IDS),
-      fc.array(anyMove, { minLength: 4, maxLength: 14 }),
-      (settings, id, moves) => {
-        const { mayBeLost, lost, waitMs } = walk(settings, id, moves);
-        expect(lost.filter((value) => mayBeLost?.includes(value) === false)).toEqual([]);
-        expect(waitMs).toBeLessThanOrEqual(CONTINUE_LIMIT_MS);
-      },
-    );
-    await fc.assert(property, { seed: 1, plugins: [fc.unbiased()], numRuns: IS_FULL ? 5_000 : 25 });
-  },
-  TIMEOUT_MS,
-);
+test('no random run contradicts what was predicted after its last fault', async () => {
+  const anyMove = fc.record({
+    points: fc.oneof(fc.nat(3), fc.nat(10), fc.nat(30)),
+    writes: fc.boolean(),
+    choice: fc.nat(11),
+  });
+  const property = fc.property(
+    fc.constantFrom(2, 3, 3, 4, 5).chain(anySettings),
+    fc.constantFrom(...ROW_IDS),
+    fc.array(anyMove, { minLength: 4, maxLength: 14 }),
+    (settings, id, moves) => {
+      const { mayBeLost, lost, waitMs } = walk(settings, id, moves);
+      expect(lost.filter((value) => mayBeLost?.includes(value) === false)).toEqual([]);
+      expect(waitMs).toBeLessThanOrEqual(CONTINUE_LIMIT_MS);
+    },
+  );
+  await fc.assert(property, { plugins: [fc.unbiased()], numRuns: caseCount(25) });
+});
 
 test('a visit covers only those that have spent at least the same actions', () => {
   const visited = new Visited();

@@ -6,7 +6,6 @@ import { anyCommand } from '#sim/models/command-schema';
 import { configSchema } from '#sim/models/kafka/config-schema';
 import { KAFKA_4_4, settingsOf } from '#sim/models/kafka/defaults';
 import { kafka } from '#sim/models/kafka/model';
-import { sampled } from '#testing/sweep';
 import { brokersOf, configOf, openedState } from './cluster';
 import { explore, type Options } from './explore';
 import { ROWS } from './failures';
@@ -60,24 +59,18 @@ function replayedLosses({ config, commands, moments }: Witness) {
 const kindsOf = ({ witness }: SearchedRow) => witness.moments.map(({ kind }) => kind);
 
 describe('Kafka 4.4 with three replicas', () => {
-  test.each(
-    sampled(
-      [
-        ['rolling-restart', 'no-loss', 'continue'],
-        ['one-crash', 'no-loss', 'paused'],
-        ['two-crashes', 'no-loss', 'blocked'],
-        ['leader-isolated', 'no-loss', 'paused'],
-        ['one-zone', 'no-loss', 'paused'],
-        ['one-disk', 'no-loss', 'paused'],
-        ['alone-then-disk', 'no-loss', 'blocked'],
-        ['lag-then-crashes', 'no-loss', 'blocked'],
-        ['lag-then-disks', 'loss', 'blocked'],
-        ['power-loss', 'loss', 'blocked'],
-      ] as const,
-      4,
-      1,
-    ),
-  )('min 2 and acks=all: %s has %s, and writes are %s', (id, verdict, writes) => {
+  test.each([
+    ['rolling-restart', 'no-loss', 'continue'],
+    ['one-crash', 'no-loss', 'paused'],
+    ['two-crashes', 'no-loss', 'blocked'],
+    ['leader-isolated', 'no-loss', 'paused'],
+    ['one-zone', 'no-loss', 'paused'],
+    ['one-disk', 'no-loss', 'paused'],
+    ['alone-then-disk', 'no-loss', 'blocked'],
+    ['lag-then-crashes', 'no-loss', 'blocked'],
+    ['lag-then-disks', 'loss', 'blocked'],
+    ['power-loss', 'loss', 'blocked'],
+  ] as const)('min 2 and acks=all: %s has %s, and writes are %s', (id, verdict, writes) => {
     const row = search({}, id);
     expect(row).toMatchObject({ verdict, writes, bounds: { records: 2, interruptions: null } });
     if (verdict === 'no-loss')
@@ -99,7 +92,7 @@ describe('Kafka 4.4 with three replicas', () => {
     expect(search(change, id, FIRST_LOSS).verdict).toBe(verdict);
   });
 
-  test.each(sampled([{ acks: '1' }, { minIsr: 1 }, { unclean: true }] as const, 3))(
+  test.each([{ acks: '1' }, { minIsr: 1 }, { unclean: true }] as const)(
     '%o also loses what the defaults lose',
     (change) => {
       expect(search(change, 'lag-then-disks', FIRST_LOSS).verdict).toBe('loss');
@@ -168,17 +161,11 @@ describe('older versions', () => {
 });
 
 describe('the search', () => {
-  test.each(
-    sampled(
-      [
-        [{}, 'leader-isolated'],
-        [{ acks: '1' }, 'leader-isolated'],
-        [{ acks: '0' }, 'one-disk'],
-      ] as const,
-      3,
-      1,
-    ),
-  )('recognising states changes no verdict: %o, %s', (change, id) => {
+  test.each([
+    [{}, 'leader-isolated'],
+    [{ acks: '1' }, 'leader-isolated'],
+    [{ acks: '0' }, 'one-disk'],
+  ] as const)('recognising states changes no verdict: %o, %s', (change, id) => {
     const plain = search(change, id, {
       ...ONE_RECORD,
       isPlain: true,

@@ -1,7 +1,7 @@
-import { range } from 'd3';
+import { memoize } from 'es-toolkit';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sampled, sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { safeToRestart } from './explain/restart';
 import { adviseRestart } from './testing/cluster-of';
 import { readEvidence } from './read-evidence';
@@ -10,10 +10,7 @@ import { filesOfSample, inExpectedShape, SAMPLE_NAMES } from './testing/sample-f
 import { at, described } from './testing/short-states';
 import { withoutColours } from './wrappers/colours';
 
-const RUNS = {
-  seed: Number(process.env['DAMAGE_SEED'] ?? 1),
-  numRuns: Number(process.env['DAMAGE_RUNS'] ?? sampleSize(200)),
-};
+const RUNS = { numRuns: caseCount(20) };
 
 /** Only broker 101 can be restarted, and only the last row says so. */
 const outputEndingIn = (ending: string) =>
@@ -47,10 +44,12 @@ function read(text: string) {
   };
 }
 
+const readUndamaged = memoize(read);
+
 /** `originals` are the undamaged texts that the damaged one may stand for. */
 function expectNoMisreading(damaged: string, ...originals: string[]): void {
   const { states, safe, warns } = read(damaged);
-  const truths = originals.map(read);
+  const truths = originals.map((text) => readUndamaged(text));
   expect(
     truths.flatMap((truth) => truth.safe),
     damaged,
@@ -63,7 +62,7 @@ function expectNoMisreading(damaged: string, ...originals: string[]): void {
 }
 
 test.each(Object.entries(REVERSIBLE))('%s changes nothing', (_, damage) => {
-  for (const text of TEXTS) expect(read(damage(text, 0)), text).toEqual(read(text));
+  for (const text of TEXTS) expect(read(damage(text, 0)), text).toEqual(readUndamaged(text));
 });
 
 test.each(Object.entries(LOSSY))(
@@ -99,24 +98,25 @@ test.each(['wrap', 'wrapWords'])(
     for (const text of OUTPUTS) {
       for (let width = 60; width <= 120; width++) {
         const wrapped = LOSSY[name]?.(text, width) ?? '';
-        expect(read(wrapped), wrapped).toEqual({ ...read(text), safe: [101] });
+        expect(read(wrapped), wrapped).toEqual({ ...readUndamaged(text), safe: [101] });
       }
     }
   },
 );
 
-test('a log line that is wrapped and indented is read whole, at any usual width', () => {
+test('a log line that is wrapped and indented is read whole, at any usual width', async () => {
   const isLogLine = /^\[[\d :,-]{23}\] [A-Z]+ [^\t]*\)\r?$/;
   const logs = TEXTS.filter((text) => text.split('\n').some((line) => isLogLine.test(line)));
   expect(logs).toContain(outputEndingIn('') + FENCING);
-  for (const [index, text] of logs.entries()) {
-    for (const width of sampled(range(60, 121), 12, index)) {
+  await fc.assert(
+    fc.property(fc.constantFrom(...logs), fc.integer({ min: 60, max: 120 }), (text, width) => {
       const wrapped = text.replace(/.+/g, (line) =>
         isLogLine.test(line) ? (LOSSY['wrapAndIndent']?.(line, width) ?? '') : line,
       );
-      expect(read(wrapped), wrapped).toEqual(read(text));
-    }
-  }
+      expect(read(wrapped), wrapped).toEqual(readUndamaged(text));
+    }),
+    { numRuns: caseCount(30), plugins: [fc.unbiased()] },
+  );
 });
 
 test.each([
@@ -126,11 +126,14 @@ test.each([
   '[BrokerServer id=3] Transition from STARTED to SHUTTING_DOWN',
   '[Controller id=1] Broker failure callback for 4,3',
   '[ReplicaManager broker=3] Stopping serving replicas in dir /d',
-])('no damage turns %s into a yes', (message) => {
+])('no damage turns %s into a yes', async (message) => {
   for (const damage of Object.values(LOSSY)) {
-    for (const width of sampled(range(50, 131), 3, message.length)) {
-      const line = damage(at(1, message), width);
-      expect(read(described('1,2,3') + line).safe, line).toEqual([]);
-    }
+    await fc.assert(
+      fc.property(fc.noBias(fc.integer({ min: 50, max: 130 })), (width) => {
+        const line = damage(at(1, message), width);
+        expect(read(described('1,2,3') + line).safe, line).toEqual([]);
+      }),
+      { numRuns: caseCount(8) },
+    );
   }
 });

@@ -5,14 +5,12 @@ import { defined } from '#sim/core/testing/defined';
 import { scenarios } from '#content/catalogue';
 import { settingsOf } from '#sim/models/kafka/defaults';
 import { anyWalk, walk } from '#sim/models/kafka/testing/walk';
-import { wholeOption } from '#testing/whole-option';
+import { caseCount, SEED } from '#testing/random-cases';
 import { rulesOf, GENERATIONS } from '#sim/models/kafka/versions';
-import { sampled } from '#testing/sweep';
 import type { PartitionState } from './evidence';
 import { readEvidence } from './read-evidence';
 import { runLog, type RunLog } from '#sim/models/kafka/log-lines/testing/run-log';
 
-const WALKS = wholeOption('LOG_WALKS', process.env.LOG_WALKS ?? '5', 1);
 const KAFKA_SCENARIOS = scenarios.filter(({ modelId }) => modelId === 'kafka');
 
 function statesIn({ lines }: RunLog): readonly PartitionState[] {
@@ -50,8 +48,11 @@ function scenarioLog(id: string): RunLog {
   );
 }
 
+const anyScenario = fc.noBias(fc.constantFrom(...KAFKA_SCENARIOS.map(({ id }) => id)));
+const drawn = await fc.sample(anyScenario, { seed: SEED, numRuns: caseCount(12) });
+
 describe('reading the lines back gives states of the run, in order', () => {
-  it.each(sampled(KAFKA_SCENARIOS, 8, 2).map(({ id }) => id))('%s', (id) => {
+  it.each(drawn)('%s', (id) => {
     const log = scenarioLog(id);
     expect(disagreement(log)).toBeNull();
     // Agreeing is not enough: what the last leader applied must be found.
@@ -62,7 +63,7 @@ describe('reading the lines back gives states of the run, in order', () => {
     expect(found.some((state) => agrees(state, last ?? defined(log.registrations[0])))).toBe(true);
   });
 
-  it.each(sampled(GENERATIONS, 3))('random walks through Kafka %s', async (version) => {
+  it.each(GENERATIONS)('random walks through Kafka %s', async (version) => {
     await fc.assert(
       fc.property(anyWalk(30), ({ config: plain, wishes }) => {
         const config = {
@@ -74,7 +75,7 @@ describe('reading the lines back gives states of the run, in order', () => {
         const inOrder = Number.parseInt(version) >= 3;
         expect(disagreement(runLog(config, commands), { inOrder })).toBeNull();
       }),
-      { numRuns: WALKS, seed: 1 + GENERATIONS.indexOf(version), endOnFailure: true },
+      { numRuns: caseCount(2), endOnFailure: true },
     );
   });
 });

@@ -1,6 +1,5 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '#testing/sweep';
 import { LIMITS } from './limits';
 import { readEvidence } from './read-evidence';
 import { readStreams } from './read-streams';
@@ -155,7 +154,7 @@ test('reads kcat’s JSON on a line of any length', async () => {
   expect(new Set(evidence.partitions.map(shortStates))).toEqual(new Set(['1/?/1,2,3']));
 });
 
-test.each(sampled([500, 25_000], 2))(
+test.each([500, 25_000])(
   'a long history omits its first %i states and says so',
   async (omitted) => {
     const count = LIMITS.statesPerPartition + omitted;

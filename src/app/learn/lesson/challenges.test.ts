@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { COURSE } from '#content/course/order';
@@ -6,14 +7,14 @@ import type { Command } from '#sim/core/command';
 import type { Selection } from '#sim/core/model';
 import { defined } from '#sim/core/testing/defined';
 import type { TrackHandle } from '#sim/engine/track-handle';
-import { commandNumberOfLabel } from '#documents/lessons/check';
-import { sampled } from '#testing/sweep';
+import type { Scenario } from '#documents/lessons/scenario';
+import { caseCount } from '#testing/random-cases';
 import challengeVerdict from '#texts/challenge-verdict';
 import type { Obstacle } from '#analysis/reports/index';
-import { afterActions, clockAfterAction, obstacleOf } from '#analysis/scenarios/attempt';
+import { afterActions, obstacleOf } from '#analysis/scenarios/attempt';
 import { menuOf } from '../../sandbox/menu';
 import type { MenuItem } from '../../sandbox/menu-item';
-import { openFingerprinted } from './testing/fingerprinted-run';
+import { startOf } from './testing/challenge-start';
 import { commandsFor } from './testing/follow-advice';
 
 const ADVICE_STEPS_MAX = 10;
@@ -105,98 +106,89 @@ function endlessAdvice(verdicts: Verdicts): readonly string[] {
   return open.length < verdicts.length ? [] : open.map((verdict) => textOf(defined(verdict)));
 }
 
+function verdictsAt(lesson: Scenario, track: TrackHandle, most = ADVICE_STEPS_MAX): Verdicts {
+  const verdict = obstacleOf(lesson, track);
+  if (verdict?.needs !== 'action' || most === 1) return [verdict];
+  const remedy = commandsFor(defined(verdict.remedy), track.end.view);
+  return [verdict, ...verdictsAt(lesson, afterActions(lesson, track, ...remedy), most - 1)];
+}
+
+function expectAdviceToEnd(lesson: Scenario, actions: readonly Command[]): void {
+  const verdicts = verdictsAt(lesson, afterActions(lesson, startOf(lesson), ...actions));
+  expect(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
+}
+
+function expectSpecific(verdict: Obstacle, actions: readonly Command[]): void {
+  const text = textOf(verdict);
+  const attempt = `${JSON.stringify(actions)}: ${text}`;
+  expect([null, challengeVerdict().runClock], attempt).not.toContain(verdict.remedy);
+  // The clock has run for as long as waiting could help.
+  expect(verdict.needs, attempt).not.toBe('time');
+  expect(text, attempt).toMatch(/broker|controller|ISR|acks|replica/);
+  expect(text, attempt).not.toMatch(/ELR|LEO|HW|unclean|undefined/);
+  // Neither an event type nor an invariant, and the reason never says what to do.
+  expect(text, attempt).not.toMatch(/\b[A-Za-z][a-z]+[A-Z][a-z]/);
+  expect(verdict.reason, attempt).not.toContain(verdict.remedy);
+}
+
+const lessonOf = (id: string) => defined(scenarios.find((scenario) => scenario.id === id));
+
 describe.each(COURSE)('the challenge of %s', (id) => {
-  const lesson = defined(scenarios.find((scenario) => scenario.id === id));
-  const { from } = defined(lesson.conclusion?.challenge);
-  /** Each lesson samples other actions. */
-  const offset = COURSE.indexOf(id);
-  const { track: start, perform } = openFingerprinted(lesson);
-  const steps = from === undefined ? undefined : commandNumberOfLabel(lesson)(from);
-  for (const { command } of lesson.steps.slice(0, steps)) start.perform(command);
-  /** Advice that has ended, by the fingerprint of the attempt before the clock ran. Many actions commute. */
-  const ended = new Map<string, Verdicts>();
+  const lesson = lessonOf(id);
+  const isSolvedBy = (...actions: readonly Command[]): boolean =>
+    obstacleOf(lesson, afterActions(lesson, startOf(lesson), ...actions)) === null;
 
-  const after = (before: TrackHandle, ...actions: readonly Command[]): TrackHandle =>
-    afterActions(lesson, before, ...actions);
-
-  function verdictsAt(track: TrackHandle, most = ADVICE_STEPS_MAX): Verdicts {
-    const verdict = obstacleOf(lesson, track);
-    if (verdict?.needs !== 'action' || most === 1) return [verdict];
-    const remedy = commandsFor(defined(verdict.remedy), track.end.view);
-    return [verdict, ...verdictsAfter(track, remedy, most - 1)];
-  }
-
-  function verdictsAfter(
-    before: TrackHandle,
-    actions: readonly Command[],
-    most = ADVICE_STEPS_MAX,
-  ): Verdicts {
-    const track = after(before, ...actions.slice(0, -1));
-    const fingerprint = perform(track, defined(actions.at(-1)));
-    const known = ended.get(fingerprint);
-    if (known !== undefined) return known.slice(0, most);
-    track.perform(clockAfterAction(lesson, track));
-    const verdicts = verdictsAt(track, most);
-    if (endlessAdvice(verdicts).length === 0) ended.set(fingerprint, verdicts);
-    return verdicts;
-  }
-
-  test.each(['right', 'wrong'] as const)('tells the %s attempts from the others', (kind) => {
-    const { right, detours = [], wrong } = attemptsOf(id);
-    for (const actions of kind === 'right' ? [...right, ...detours] : wrong) {
-      const isSolved = obstacleOf(lesson, after(start, ...actions)) === null;
-      expect(isSolved, JSON.stringify(actions)).toBe(kind === 'right');
-    }
-  });
-
-  test('has advice that ends, also after unusual attempts', () => {
-    for (const actions of [...sampled(UNUSUAL, 8, offset), ...(UNUSUAL_IN[id] ?? [])]) {
-      const verdicts = verdictsAfter(start, actions);
-      expect(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
-    }
+  // verdicts.test.ts plays the right attempts.
+  test('tells the detours from the wrong attempts', () => {
+    const { detours = [], wrong } = attemptsOf(id);
+    expect(detours.filter((actions) => !isSolvedBy(...actions))).toEqual([]);
+    expect(wrong.filter((actions) => isSolvedBy(...actions))).toEqual([]);
   });
 
   test('is not solved by waiting', () => {
-    const waited = after(start, { type: 'advanceClock', ms: 60_000 });
-    expect(obstacleOf(lesson, waited)).not.toBeNull();
+    expect(isSolvedBy({ type: 'advanceClock', ms: 60_000 })).toBe(false);
   });
-
-  const firstActions = menuActions(start);
 
   test('has a menu action that does not solve it', () => {
-    let verdict: Obstacle | null = null;
-    for (const action of firstActions) verdict ??= obstacleOf(lesson, after(start, action));
-    expect(verdict).not.toBeNull();
+    expect(menuActions(startOf(lesson)).every((action) => isSolvedBy(action))).toBe(false);
   });
 
-  test.each(sampled(firstActions, 48, offset))(
-    'has a specific answer to up to two menu actions that begin with %j, and its advice ends',
-    (first) => {
-      const answers = new Map<string, { verdict: Obstacle; actions: Command[] }>();
-      const check = (verdicts: Verdicts, ...actions: Command[]): void => {
-        const [verdict = null] = verdicts;
-        if (verdict === null) return;
-        expect.soft(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
-        answers.set(textOf(verdict), { verdict, actions });
-      };
-      const once = after(start, first);
-      check(verdictsAt(once), first);
-      const isSolved = answers.size === 0;
-      const seconds = isSolved ? [] : menuActions(once);
-      for (const second of sampled(seconds, 24, offset + firstActions.indexOf(first)))
-        check(verdictsAfter(once, [second]), first, second);
-      const { runClock } = challengeVerdict();
-      for (const [text, { verdict, actions }] of answers) {
-        const attempt = `${JSON.stringify(actions)}: ${text}`;
-        expect([null, runClock], attempt).not.toContain(verdict.remedy);
-        // The clock has run for as long as waiting could help.
-        expect(verdict.needs, attempt).not.toBe('time');
-        expect(text, attempt).toMatch(/broker|controller|ISR|acks|replica/);
-        expect(text, attempt).not.toMatch(/ELR|LEO|HW|unclean|undefined/);
-        // Neither an event type nor an invariant, and the reason never says what to do.
-        expect(text, attempt).not.toMatch(/\b[A-Za-z][a-z]+[A-Z][a-z]/);
-        expect(verdict.reason, attempt).not.toContain(verdict.remedy);
-      }
-    },
+  test('has a specific answer to up to two menu actions, and its advice ends', async () => {
+    // All lessons draw the same numbers, and most have the same menus, so each one shifts its choice.
+    const choice = fc.noBias(fc.nat()).map((drawn) => drawn + COURSE.indexOf(id));
+    await fc.assert(
+      fc.property(fc.tuple(choice, choice), (choices) => {
+        let track = startOf(lesson);
+        const actions: Command[] = [];
+        for (const chosen of choices) {
+          const offered = menuActions(track);
+          const action = defined(offered[chosen % offered.length]);
+          actions.push(action);
+          track = afterActions(lesson, track, action);
+          const verdicts = verdictsAt(lesson, track);
+          const [verdict = null] = verdicts;
+          if (verdict === null) return;
+          expect(endlessAdvice(verdicts), JSON.stringify(actions)).toEqual([]);
+          expectSpecific(verdict, actions);
+        }
+      }),
+      { numRuns: caseCount(1), endOnFailure: true },
+    );
+  });
+});
+
+test('advice ends after an unusual attempt in any lesson', async () => {
+  await fc.assert(
+    fc.property(fc.constantFrom(...COURSE), fc.constantFrom(...UNUSUAL), (id, actions) => {
+      expectAdviceToEnd(lessonOf(id), actions);
+    }),
+    { numRuns: caseCount(12), plugins: [fc.unbiased()] },
   );
 });
+
+test.each(Object.entries(UNUSUAL_IN))(
+  'advice ends after the unusual attempts of %s',
+  (id, attempts) => {
+    for (const actions of attempts) expectAdviceToEnd(lessonOf(id), actions);
+  },
+);

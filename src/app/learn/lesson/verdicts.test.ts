@@ -1,3 +1,5 @@
+import { isEqual, uniqWith } from 'es-toolkit';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { guidesOf } from '#content/course/guides';
@@ -6,16 +8,14 @@ import { attemptsOf } from '#content/course/testing/lesson-data';
 import { loadLanguageAndLessons } from '#content/load-language';
 import type { Command } from '#sim/core/command';
 import { defined } from '#sim/core/testing/defined';
-import { openTrackOf, type TrackHandle } from '#sim/engine/track-handle';
 import { choose, ENGLISH } from '#base/i18n/texts';
-import { commandNumberOfLabel } from '#documents/lessons/check';
 import type { Scenario } from '#documents/lessons/scenario';
-import { kafka } from '#sim/models/kafka/model';
-import { sampled } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { scenarioAt, scenarioOfRun } from '#documents/migrations/scenario-versions';
 import { afterActions, obstacleOf } from '#analysis/scenarios/attempt';
 import { conclusionOf } from '#analysis/scenarios/conclusion';
 import { verdictOf } from '#analysis/scenarios/verdict';
+import { startOf } from './testing/challenge-start';
 
 /** The verbs of the stage's menus. */
 const MOVE =
@@ -26,19 +26,6 @@ const CODE_NAME = /\b[A-Za-z][a-z]+[A-Z][a-z]/;
 const lessonOf = (id: string) => defined(scenarios.find((scenario) => scenario.id === id));
 const goalOf = ({ conclusion }: Scenario) => defined(conclusion?.challenge).goal;
 const solutionOf = (id: string) => guidesOf(id).flatMap(({ moves }) => moves);
-const starts = new Map<string, TrackHandle>();
-
-function startOf(lesson: Scenario): TrackHandle {
-  const key = `${lesson.id} ${lesson.contentVersion}`;
-  const known = starts.get(key);
-  if (known !== undefined) return known;
-  const { from } = defined(lesson.conclusion?.challenge);
-  const track = openTrackOf(kafka, lesson.config);
-  const steps = from === undefined ? undefined : commandNumberOfLabel(lesson)(from);
-  for (const { command } of lesson.steps.slice(0, steps)) track.perform(command);
-  starts.set(key, track);
-  return track;
-}
 
 const play = (lesson: Scenario, ...moves: readonly Command[]) =>
   afterActions(lesson, startOf(lesson), ...moves);
@@ -54,18 +41,18 @@ afterEach(() => {
   choose(ENGLISH);
 });
 
-describe.each(sampled(COURSE, 4, 3))('in the challenge of %s', (id) => {
+describe.each(COURSE)('in the challenge of %s', (id) => {
   const lesson = lessonOf(id);
   const { right, neutral, setback } = attemptsOf(id);
 
   test('every move of every known solution is called right', () => {
-    for (const moves of [solutionOf(id), ...right]) {
+    for (const moves of uniqWith([solutionOf(id), ...right], isEqual)) {
       let track = startOf(lesson);
       for (const move of moves) {
         track = afterActions(lesson, track, move);
         expect(verdictOf(lesson, track)?.move ?? 'right', JSON.stringify(move)).toBe('right');
       }
-      expect(verdictOf(lesson, track)).toBeNull();
+      expect(obstacleOf(lesson, track), JSON.stringify(moves)).toBeNull();
     }
   });
 
@@ -84,18 +71,28 @@ describe.each(sampled(COURSE, 4, 3))('in the challenge of %s', (id) => {
       expect(parts.filter(({ doneAt }) => doneAt !== null)).toHaveLength(index + 1);
     }
   });
+
+  test('the guide has no needless move', () => {
+    const moves = solutionOf(id);
+    expect(moves.filter((_, at) => solves(lesson, moves.toSpliced(at, 1)))).toEqual([]);
+  });
 });
 
-test.each(sampled(COURSE, 17, 3))('the solution of %s is that of no other challenge', (id) => {
-  const moves = solutionOf(id);
-  const fits = ({ config }: Scenario) =>
-    moves.every((move) => {
-      const node = 'node' in move ? move.node : 'broker' in move ? move.broker : undefined;
-      return typeof node !== 'number' || config.brokers.includes(node);
-    });
-  const lessons = COURSE.map(lessonOf).filter(fits);
-  const solved = lessons.filter((lesson) => isSolutionOf(lesson, moves));
-  expect(solved.map((lesson) => lesson.id)).toEqual([id]);
+test('the solution of a challenge is that of no other', async () => {
+  const pairs = fc.shuffledSubarray([...COURSE], { minLength: 2, maxLength: 2 });
+  await fc.assert(
+    fc.property(fc.noBias(pairs), ([id, otherId]) => {
+      const [moves, other] = [solutionOf(defined(id)), lessonOf(defined(otherId))];
+      fc.pre(
+        moves.every((move) => {
+          const node = 'node' in move ? move.node : 'broker' in move ? move.broker : undefined;
+          return typeof node !== 'number' || other.config.brokers.includes(node);
+        }),
+      );
+      expect(isSolutionOf(other, moves)).toBe(false);
+    }),
+    { numRuns: caseCount(8) },
+  );
 });
 
 test('no two solutions differ only in the numbers of their brokers', () => {
@@ -191,7 +188,7 @@ test.each<[string, Command[]]>([
   expect(solves(lesson, moves)).toBe(false);
 });
 
-test('no verdict in the first lesson names what that lesson does not draw', () => {
+test('no verdict in the first lesson names what that lesson does not draw', async () => {
   const lesson = lessonOf(COURSE[0]);
   const moves: Command[] = [
     ...[1, 2, 3].flatMap((node) => [
@@ -200,11 +197,19 @@ test('no verdict in the first lesson names what that lesson does not draw', () =
     ]),
     { type: 'produce', acks: 'all', values: ['x'] },
   ];
-  const attempts = moves.flatMap((first) => [[first], ...moves.map((next) => [first, next])]);
-  const texts = attempts.flatMap((attempt) => {
-    const { reason = '', remedy = '' } = verdictOf(lesson, play(lesson, ...attempt)) ?? {};
-    return [reason, remedy ?? ''];
-  });
-  const unknown = /controller|ISR|fenced|epoch|watermark|session|elect/i;
-  expect([...new Set(texts)].filter((text) => unknown.test(text))).toEqual([]);
+  const anyMove = fc.constantFrom(...moves);
+  await fc.assert(
+    fc.property(fc.array(anyMove, { minLength: 2, maxLength: 2 }), (attempt) => {
+      const { reason = '', remedy } = verdictOf(lesson, play(lesson, ...attempt)) ?? {};
+      expect(`${reason} ${remedy ?? ''}`).not.toMatch(
+        /controller|ISR|fenced|epoch|watermark|session|elect/i,
+      );
+    }),
+    {
+      // Each move is tried alone as well.
+      examples: moves.map((move) => [[move]]),
+      numRuns: moves.length + caseCount(6),
+      plugins: [fc.unbiased()],
+    },
+  );
 });

@@ -7,7 +7,6 @@ import { scenarios } from '#content/catalogue';
 import { loadLanguageAndLessons } from '#content/load-language';
 import { defined } from '#sim/core/testing/defined';
 import { choose, ENGLISH } from '#base/i18n/texts';
-import { sampled } from '#testing/sweep';
 import { learnEntryOf } from '#worker/learn/entries';
 import { glossaryParts } from '../../ui/glossary/glossary';
 import { isrPageDocument, scenarioDocument } from './documents';
@@ -38,20 +37,15 @@ test.each([
   expect(found(query).slice(0, 3)).toContain(id);
 });
 
-test.each(
-  sampled(
-    [
-      ['KIP-101', ['KIP 101', 'kip101', ' kip_101 ', 'ＫＩＰ－１０１']],
-      ['under-replicated', ['Under Replicated', 'underreplicated']],
-      [
-        'FENCED_LEADER_EPOCH',
-        ['fenced-leader-epoch', 'FencedLeaderEpochException', 'fencedleaderepochexception'],
-      ],
-      ['min.insync.replicas', ['MIN_INSYNC_REPLICAS', 'min.in.sync.replicas']],
-    ],
-    6,
-  ),
-)('other spellings of %s find the same scenarios', (query, spellings) => {
+test.each([
+  ['KIP-101', ['KIP 101', 'kip101', ' kip_101 ', 'ＫＩＰ－１０１']],
+  ['under-replicated', ['Under Replicated', 'underreplicated']],
+  [
+    'FENCED_LEADER_EPOCH',
+    ['fenced-leader-epoch', 'FencedLeaderEpochException', 'fencedleaderepochexception'],
+  ],
+  ['min.insync.replicas', ['MIN_INSYNC_REPLICAS', 'min.in.sync.replicas']],
+])('other spellings of %s find the same scenarios', (query, spellings) => {
   expect(found(query)).not.toEqual([]);
   for (const spelling of spellings)
     expect(found(spelling), spelling).toEqual(expect.arrayContaining(found(query)));
@@ -285,9 +279,7 @@ test('no title of a scenario, a term or a question is reported as left out', () 
     ...SOURCES.glossary.flatMap(({ terms }) => terms.flatMap(({ names }) => names)),
     ...SOURCES.questions.flatMap(({ questions }) => questions.map(({ ask }) => ask)),
   ];
-  expect(sampled(titles, 6).filter((title) => search.find(title)[0]?.kind === 'left-out')).toEqual(
-    [],
-  );
+  expect(titles.filter((title) => search.find(title)[0]?.kind === 'left-out')).toEqual([]);
 });
 
 test('a subject is left out only while docs/fidelity.md has its row', () => {

@@ -8,7 +8,7 @@ import { defined } from '#sim/core/testing/defined';
 import { metGoalsOf } from '#sim/engine/story/goals';
 import type { TrackHandle } from '#sim/engine/track-handle';
 import { openTrack } from '#sim/models/load';
-import { IS_FULL } from '#testing/sweep';
+import { caseCount, SEED } from '#testing/random-cases';
 import { demonstrationOf } from '#worker/runs/demonstrations';
 import { controlLinesOf } from '../controls/control-lines';
 import { controlOf } from '../controls/control-of';
@@ -78,7 +78,7 @@ describe('after random clicks', async () => {
     minLength: 1,
     maxLength: 4,
   });
-  const runs = (await fc.sample(clicks, { seed: 113, numRuns: IS_FULL ? 150 : 6 })).map((run) =>
+  const runs = (await fc.sample(clicks, { seed: SEED, numRuns: caseCount(3) })).map((run) =>
     run.flatMap(([command, ms]): Command[] => [{ ...command }, wait(ms)]),
   );
 

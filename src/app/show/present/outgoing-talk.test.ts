@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { lessonOfTalk } from '#documents/files/outgoing';
@@ -5,7 +6,7 @@ import { lessonStepsOf } from '#documents/lessons/check';
 import type { PlaylistItem } from '#documents/lessons/playlist';
 import type { Scenario } from '#documents/lessons/scenario';
 import { asUserLesson } from '#documents/lessons/user-lesson';
-import { sampled } from '#testing/sweep';
+import { caseCount, SEED } from '#testing/random-cases';
 import { talk, useTalkClock } from './testing/talk';
 
 useTalkClock();
@@ -41,28 +42,42 @@ function captionsIn(pictures: readonly { caption: string }[], lesson: Scenario) 
 
 const course = scenarios.filter(({ chapter }) => chapter === 'The course');
 
-test.each(sampled(course, 4))(
-  'the part of $id that a talk carries plays the same',
-  async (given) => {
-    const lesson = asUserLesson(given, 'my-1');
-    const steps = lessonStepsOf(lesson).map(({ step }) => step.label);
-    const item = (label = 'try') => ({
-      modelId: lesson.modelId,
-      scenarioId: 'my-1',
-      beat: label,
-      note: '',
-    });
-    const title = { ...DECISION, slide: 'title' } as const;
-    for (const items of [
-      [title, item(steps[1]), item(steps[2])],
-      [title, item(steps[3]), item(steps[1])],
-      [title, item(steps[0]), item(steps.at(-2))],
-      [title, item(steps[1]), DECISION, item(steps[4]), item(steps[2])],
-      [title, item()],
-    ]) {
-      const part = lessonOfTalk(lesson, items);
-      expect(await presented(items, part)).toEqual(await presented(items, lesson));
-      expect(lessonOfTalk(part, items)).toEqual(part);
-    }
-  },
-);
+/** Talks that carry a lesson's steps in order, backwards, far apart, after a decision, or only its Try it. */
+function talksOf(lesson: Scenario): readonly (readonly PlaylistItem[])[] {
+  const steps = lessonStepsOf(lesson).map(({ step }) => step.label);
+  const item = (label = 'try') => ({
+    modelId: lesson.modelId,
+    scenarioId: lesson.id,
+    beat: label,
+    note: '',
+  });
+  const title = { ...DECISION, slide: 'title' } as const;
+  return [
+    [title, item(steps[1]), item(steps[2])],
+    [title, item(steps[3]), item(steps[1])],
+    [title, item(steps[0]), item(steps.at(-2))],
+    [title, item(steps[1]), DECISION, item(steps[4]), item(steps[2])],
+    [title, item()],
+  ];
+}
+
+test.each(course)('the part of $id that a talk carries is not cut any further', (given) => {
+  const lesson = asUserLesson(given, 'my-1');
+  for (const items of talksOf(lesson)) {
+    const part = lessonOfTalk(lesson, items);
+    expect(lessonOfTalk(part, items)).toEqual(part);
+  }
+});
+
+const drawn = await fc.sample(fc.noBias(fc.constantFrom(...course)), {
+  seed: SEED,
+  numRuns: caseCount(1),
+});
+
+test.each(drawn)('the part of $id that a talk carries plays the same', async (given) => {
+  const lesson = asUserLesson(given, 'my-1');
+  for (const items of talksOf(lesson))
+    expect(await presented(items, lessonOfTalk(lesson, items))).toEqual(
+      await presented(items, lesson),
+    );
+});

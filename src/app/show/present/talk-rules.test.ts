@@ -5,17 +5,25 @@ import { expect, test } from 'vitest';
 import { ARTBOARDS } from '#drawing/measures';
 import { pictureOf } from '#drawing/parts';
 import { scenarios } from '#content/catalogue';
+import { caseCount } from '#testing/random-cases';
 import { readyMadeTalks } from './playlists/ready-made';
 import { defined } from '#sim/core/testing/defined';
 import { firstSentence } from '#base/i18n/words';
 import { lessonStepsOf } from '#documents/lessons/check';
-import { isStep, type PlaylistItem } from '#documents/lessons/playlist';
+import { isSlide, isStep, type PlaylistItem } from '#documents/lessons/playlist';
 import { presentedArtboard, PROJECTOR_STAGE } from './layout/audience-view';
 import { talk, useTalkClock } from './testing/talk';
 
 const TALKS = await readyMadeTalks();
 const SLIDE = { slide: 'section', heading: 'Pause', text: '', note: '' } as const;
 const LESSON = 'follower-rejoins-the-isr';
+
+/** The first decision of a long talk, up to its summary. Opening a talk plays every run that it includes. */
+const { items: INVENT } = defined(TALKS.find(({ id }) => id === 'talk-invent')).playlist;
+const FIRST_DECISION = INVENT.slice(
+  0,
+  INVENT.findIndex((item) => isSlide(item) && item.slide === 'summary') + 1,
+);
 
 useTalkClock();
 
@@ -95,7 +103,7 @@ test('so does a talk with any steps of two lessons, in any order and between sli
   });
   await fc.assert(
     fc.property(talks, (items) => expectRules([SLIDE, ...items, SLIDE])),
-    { numRuns: 10, endOnFailure: true },
+    { numRuns: caseCount(5), endOnFailure: true },
   );
 });
 
@@ -188,7 +196,7 @@ test('the timeline moves a talk through its run, and stops at a question that is
 });
 
 test('a choice plays only its consequence, and going back returns to the decision', async () => {
-  const items = TALKS.find(({ id }) => id === 'talk-invent')?.playlist.items ?? [];
+  const items = FIRST_DECISION;
   const decision = items.findIndex(isStep) - 1;
   const { presentation, navigation, press, watch } = await talk(items, decision);
   for (const [broker, outcome] of [
@@ -212,16 +220,15 @@ test('a choice plays only its consequence, and going back returns to the decisio
   }
 });
 
-test.each(['talk-invent', 'talk-5'])(
-  'in %s, presses that wait for a run stop where the audience is asked',
-  async (id) => {
-    const { items } = defined(TALKS.find((each) => each.id === id)).playlist;
-    const [patient, hasty] = [await talk(items), await talk(items)];
-    const { navigation } = patient;
-    while (navigation.openVote === null) await patient.press();
-    void hasty.navigation.turns.hold(nextTask);
-    for (let presses = 0; presses < 20; presses += 1) hasty.presentation.go(1);
-    await hasty.watch();
-    expect(hasty.navigation.state()).toEqual(navigation.state());
-  },
-);
+test.each([
+  ['talk-invent', FIRST_DECISION],
+  ['talk-5', defined(TALKS.find(({ id }) => id === 'talk-5')).playlist.items],
+])('in %s, presses that wait for a run stop where the audience is asked', async (_, items) => {
+  const [patient, hasty] = [await talk(items), await talk(items)];
+  const { navigation } = patient;
+  while (navigation.openVote === null) await patient.press();
+  void hasty.navigation.turns.hold(nextTask);
+  for (let presses = 0; presses < 20; presses += 1) hasty.presentation.go(1);
+  await hasty.watch();
+  expect(hasty.navigation.state()).toEqual(navigation.state());
+});

@@ -14,7 +14,7 @@ import { readShareCode } from '#documents/files/share-code';
 import { readSubject, withSubject } from '#documents/files/single-file';
 import { asUserLesson } from '#documents/lessons/user-lesson';
 import { defined } from '#sim/core/testing/defined';
-import { IS_FULL } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { MemoryKeyValue } from '#worker/storage/memory-key-value';
 import { CuedDocument } from '../cues/document.svelte';
 import { subjectOfRun } from '../single-file/subjects';
@@ -177,7 +177,7 @@ test('no output has anything private but the notes that were asked for, and each
         expect(markersIn([press.shown, await deck.shotsOf(press)])).toEqual([]);
       expect(markersIn(await scriptOf(document))).toEqual([]);
     }),
-    { numRuns: IS_FULL ? 200 : 10 },
+    { numRuns: caseCount(5) },
   );
 });
 

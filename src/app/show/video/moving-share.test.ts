@@ -1,8 +1,9 @@
 import { sum } from 'd3';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { COURSE } from '#content/course/order';
-import { sampled } from '#testing/sweep';
+import { caseCount, SEED } from '#testing/random-cases';
 import { CuedDocument } from '#app/show/cues/document.svelte.ts';
 import { newSandbox } from '#app/sandbox/new-sandbox';
 import { Session } from '#app/run/session.svelte.ts';
@@ -16,22 +17,12 @@ import { shotsOf } from './layout/pacing';
 import { readingMs } from './layout/reading';
 import { shotsOfClip } from './layout/range';
 import type { Part, VideoScript } from './layout/script';
-import { opened, scriptOf as scriptOfDocument } from './testing/documents';
+import { opened, scriptOf as scriptOfDocument, sharedVideo } from './testing/documents';
 
-const scriptOf = async (id: string, signal?: AbortSignal) =>
-  scriptOfDocument(await opened(id), signal);
+const scriptOf = async (id: string) => (await sharedVideo(id)).script;
 
 const textOf = ({ words }: Pick<Part, 'words'>): string | null =>
   words.kind === 'text' && words.isName !== true ? words.text : null;
-
-const scripts = new Map<string, VideoScript>();
-
-/** Several tests read each lesson's script. */
-async function sharedScriptOf(scenarioId: string): Promise<VideoScript> {
-  const script = scripts.get(scenarioId) ?? (await scriptOf(scenarioId));
-  scripts.set(scenarioId, script);
-  return script;
-}
 
 function spokenShots(script: VideoScript, msPerLetter = 60) {
   const speech = new Map(
@@ -40,14 +31,12 @@ function spokenShots(script: VideoScript, msPerLetter = 60) {
   return shotsOf(script, 1, { speech });
 }
 
-const LESSONS = [
-  ...new Set(['leader-failover', 'replication-in-one-minute', ...sampled(COURSE, 6, 2)]),
-];
+const LESSONS = ['replication-in-one-minute', ...COURSE];
 
 test.each(LESSONS)(
   'the stage of %s is frozen for at most 35 percent of its speech, and a reader has time for each caption',
   async (id) => {
-    const script = await sharedScriptOf(id);
+    const script = await scriptOf(id);
     const all = shotsOf(script, 1);
     expect(frozenShareOf(spokenShots(script))).toBeLessThanOrEqual(0.35);
     for (const { frame, cue, words } of script.parts) {
@@ -65,7 +54,7 @@ test.each(LESSONS)(
 test.each(LESSONS)(
   'in %s, each key event happens during its speech, at any speed of the voice',
   async (id) => {
-    const script = await sharedScriptOf(id);
+    const script = await scriptOf(id);
     for (const msPerLetter of [20, 60, 150]) {
       const shots = spokenShots(script, msPerLetter);
       for (const [at, { line, words, moves, cue }] of shots.entries()) {
@@ -129,46 +118,44 @@ test('without a comparison or a truncation, the camera stays', async () => {
 });
 
 test('a lesson’s title stands below the picture of its problem', async () => {
-  const script = await sharedScriptOf('leader-failover');
+  const script = await scriptOf('leader-failover');
   expect(stillsOf(shotsOf(script, 1), 1)[0]?.shown.position).toBe(
     script.parts.findLast(({ label }) => label === 'unavailable')?.frame,
   );
 });
 
-test.each(
-  sampled(
-    scenarios.map(({ id }) => id),
-    30,
-    5,
-  ),
-)('the video of %s shows only its author’s words, and no answer early', async (id) => {
-  const document = await opened(id);
-  const { steps, questions } = document.run ?? expect.unreachable();
-  const script = await scriptOfDocument(document);
-  const shots = shotsOf(script, 1);
-  const authored = [
-    'Answer',
-    ...steps.flatMap(({ text, name }) => [text, name]),
-    ...questions.map(({ choices, right }) => choices[right]?.label),
-  ].join('\n');
-  for (const { words } of shots) if (words.kind === 'text') expect(authored).toContain(words.text);
-  for (const { askedAt, answeredAt } of questions) {
-    const counted = shots.findLastIndex(
-      ({ words }) => words.kind === 'question' && words.question.askedAt === askedAt,
-    );
-    expect(shots[counted]).toMatchObject({ frame: askedAt, words: { left: 1 } });
-    const stated = shots.findIndex(
-      ({ words, cue }) => words.kind === 'text' && (script.parts[cue]?.frame ?? 0) >= answeredAt,
-    );
-    expect(stated).toBe(counted + 1);
-    expect(shots[stated]?.line?.text).toMatch(/^Answer [A-Z]\./);
-  }
-  expect(shots.map(({ words }) => words.kind).join()).toMatch(/^card,((text|question),)+card$/);
-});
+const anyScenario = fc.noBias(fc.constantFrom(...scenarios.map(({ id }) => id)));
+
+test.each([...LESSONS, ...(await fc.sample(anyScenario, { seed: SEED, numRuns: caseCount(2) }))])(
+  'the video of %s shows only its author’s words, and no answer early',
+  async (id) => {
+    const { document, script } = await sharedVideo(id);
+    const { steps, questions } = document.run ?? expect.unreachable();
+    const shots = shotsOf(script, 1);
+    const authored = [
+      'Answer',
+      ...steps.flatMap(({ text, name }) => [text, name]),
+      ...questions.map(({ choices, right }) => choices[right]?.label),
+    ].join('\n');
+    for (const { words } of shots)
+      if (words.kind === 'text') expect(authored).toContain(words.text);
+    for (const { askedAt, answeredAt } of questions) {
+      const counted = shots.findLastIndex(
+        ({ words }) => words.kind === 'question' && words.question.askedAt === askedAt,
+      );
+      expect(shots[counted]).toMatchObject({ frame: askedAt, words: { left: 1 } });
+      const stated = shots.findIndex(
+        ({ words, cue }) => words.kind === 'text' && (script.parts[cue]?.frame ?? 0) >= answeredAt,
+      );
+      expect(stated).toBe(counted + 1);
+      expect(shots[stated]?.line?.text).toMatch(/^Answer [A-Z]\./);
+    }
+    expect(shots.map(({ words }) => words.kind).join()).toMatch(/^card,((text|question),)+card$/);
+  },
+);
 
 test.each(LESSONS)('in the video of %s, no caption comes before its event', async (id) => {
-  const document = await opened(id);
-  const script = await scriptOfDocument(document);
+  const { document, script } = await sharedVideo(id);
   for (const shots of [shotsOf(script, 1), spokenShots(script)])
     for (const { text, frame, eventAt = frame } of document.run?.steps.slice(1) ?? []) {
       const first = shots.find(({ words }) => words.kind === 'text' && words.text === text);
@@ -181,7 +168,7 @@ test('a figure of the essay leads back to the essay', async () => {
 });
 
 test('a wait counts as motion only while its countdown is on the stage', async () => {
-  const { parts } = await sharedScriptOf('leader-failover');
+  const { parts } = await scriptOf('leader-failover');
   const { motion = [], frame } = parts.findLast(({ label }) => label === 'unavailable') ?? {};
   const step = motion.filter((move) => move.frame === frame);
   const slowdownOf = (wanted: string) => step.find(({ kind }) => kind === wanted)?.slowdownMax;
@@ -196,13 +183,15 @@ test('preparing a video can be cancelled after it has begun', async () => {
     .mockImplementation(() => {
       throw new Error('cancelled');
     });
-  await expect(scriptOf('leader-failover', signal)).rejects.toThrow('cancelled');
+  await expect(scriptOfDocument(await opened('leader-failover'), signal)).rejects.toThrow(
+    'cancelled',
+  );
 });
 
 test.each(['log-truncation', 'deposed-leader-is-fenced'])(
   'in %s, a comparison or a truncation that ends a step stays until its last word',
   async (id) => {
-    const script = await sharedScriptOf(id);
+    const script = await scriptOf(id);
     const framesAhead = spokenShots(script).flatMap(({ words, frame, cue }) => {
       const part = script.parts[cue];
       return words.kind === 'text' && part?.motion.at(-1)?.detail ? frame - part.frame : [];
@@ -232,8 +221,8 @@ test('the video of a run tells each step from its event on, and hurries through 
 });
 
 test.each(LESSONS)('in %s, a clip of one step or of the stage alone hardly waits', async (id) => {
-  const script = await sharedScriptOf(id);
-  const { session, run } = await opened(id);
+  const { document, script } = await sharedVideo(id);
+  const { session, run } = document;
   const { runId, steps, frames } = run ?? expect.unreachable();
   const { durations } = await session.request({ type: 'durations', runId, from: 0, to: frames });
   for (const [at, { label, frame }] of steps.slice(1).entries()) {

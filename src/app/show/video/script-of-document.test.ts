@@ -1,7 +1,6 @@
 import { max } from 'd3';
 import { expect, test } from 'vitest';
 import { COURSE } from '#content/course/order';
-import { sampled } from '#testing/sweep';
 import { chaptersOf, cuesOf, linesOf } from './layout/captions';
 import { closingCard, titleCard } from './layout/cards';
 import { videoMs } from './layout/frames';
@@ -9,7 +8,7 @@ import { missedLength } from './layout/length';
 import { shotsOfClip } from './layout/range';
 import { readingMs } from './layout/reading';
 import type { Shot, VideoScript } from './layout/script';
-import { INCIDENT, opened, scriptOf } from './testing/documents';
+import { INCIDENT, opened, scriptOf, sharedVideo } from './testing/documents';
 
 const WHAT_IF = {
   kind: 'changes',
@@ -19,14 +18,15 @@ const WHAT_IF = {
 const DOCUMENTS = new Map<string, Parameters<typeof opened>[0]>([
   ['an incident', INCIDENT],
   ['a what-if', { comparison: WHAT_IF }],
-  ...['talk-5', 'log-truncation', ...sampled(COURSE, 6, 2)].map((id) => [id, id] as const),
 ]);
 const scripts = new Map<string, Promise<VideoScript>>();
 
-function script(name: string): Promise<VideoScript> {
-  const found = scripts.get(name) ?? opened(DOCUMENTS.get(name) ?? name).then(scriptOf);
+async function script(name: string): Promise<VideoScript> {
+  const what = DOCUMENTS.get(name);
+  if (what === undefined) return (await sharedVideo(name)).script;
+  const found = scripts.get(name) ?? opened(what).then(scriptOf);
   scripts.set(name, found);
-  return found;
+  return await found;
 }
 
 const timed = (of: VideoScript, lengthMs?: number) => shotsOfClip(of, {}, { pace: 1, lengthMs });
@@ -40,7 +40,7 @@ function captionsOf(shots: readonly Shot[]) {
   });
 }
 
-test.each([...DOCUMENTS.keys()])(
+test.each([...DOCUMENTS.keys(), 'talk-5', ...COURSE])(
   'at any length, every text of %s stays until it is read',
   async (name) => {
     const video = await script(name);

@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { readAs } from '#documents/files/read-file';
 import { writePlaylist } from '#documents/files/write-playlist';
 import { readPlaylist } from '#app/show/present/playlists/playlist-file';
-import { sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { lesson, PAIR } from '#worker/testing/lesson';
 import { produce } from '#worker/testing/stored';
 import { PLAYLIST_START, SOLVED_KEY } from '../../ui/saved-work/keys';
@@ -135,5 +135,5 @@ test('a merge keeps exactly the newest versions of both sides, and an earlier fi
       }
     }
   });
-  await fc.assert(property, { numRuns: sampleSize(100) });
+  await fc.assert(property, { numRuns: caseCount(10) });
 });

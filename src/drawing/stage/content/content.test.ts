@@ -1,16 +1,23 @@
 /** What the stage says must be true of the frame. */
 import { range } from 'd3';
+import { once, union } from 'es-toolkit';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '#sim/core/command';
 import { defined } from '#sim/core/testing/defined';
 import type { FrameData } from '#analysis/reports/index';
+import { caseCount, seeds } from '#testing/random-cases';
 import { framesOf, sandboxFrames, stepsIn } from '../testing/frames';
 import { producerCard } from './clients';
 import { contentOf } from './partition';
 
 const contentAt = (frame: FrameData) =>
   contentOf({ frame, flights: frame.transition.flights, isStop: true }, 7);
+
+/** The fixed seeds give each check something to look at. */
+const randomRuns = once(() =>
+  Promise.all(union(range(1, 9), seeds(8)).map((seed) => sandboxFrames(3 + (seed % 3), seed))),
+);
 
 const LINK_FAULTS = (
   [
@@ -51,7 +58,7 @@ test('a disconnected follower names its link, and the rule card says what follow
 });
 
 test('in random runs, a step outlines the brokers that its verdict names, in the rule card’s colour', async () => {
-  const runs = await Promise.all(range(1, 7).map((seed) => sandboxFrames(3 + (seed % 3), seed)));
+  const runs = await randomRuns();
   const outlines = runs.flatMap(stepsIn).flatMap((frame) => {
     const { rows, rule } = contentAt(frame);
     const [, named] = /^(?:Remove|Add|Elect) broker (\d)(?: |$)/.exec(rule?.verdict ?? '') ?? [];
@@ -62,7 +69,7 @@ test('in random runs, a step outlines the brokers that its verdict names, in the
 });
 
 test('in random runs, every follower that the high watermark waits for has a bar', async () => {
-  const runs = await Promise.all(range(1, 7).map((seed) => sandboxFrames(3 + (seed % 3), seed)));
+  const runs = await randomRuns();
   const hasBar = runs.flatMap(stepsIn).flatMap((frame) => {
     const leader = contentAt(frame).rows.find(({ crown }) => crown === 'leader');
     const own = frame.view.brokers.find(({ brokerId }) => brokerId === leader?.broker);
@@ -97,7 +104,7 @@ test('a question hides a rule that is about something else', async () => {
 });
 
 test('in random runs, a step about a rejection has that rejection on its rule card', async () => {
-  const runs = await Promise.all(range(1, 14).map((seed) => sandboxFrames(3 + (seed % 3), seed)));
+  const runs = await randomRuns();
   const rejections = runs
     .flatMap(stepsIn)
     .filter(({ summary }) => /^(Broker \d|The controller) rejects/.test(summary?.sentence ?? ''));
@@ -105,7 +112,7 @@ test('in random runs, a step about a rejection has that rejection on its rule ca
 });
 
 test('in random runs, the producer waits for the ISR only with records that a broker has', async () => {
-  const runs = await Promise.all(range(1, 7).map((seed) => sandboxFrames(3, seed)));
+  const runs = await randomRuns();
   const isStored = runs.flat().flatMap((frame) => {
     const values = frame.view.brokers.flatMap(({ log }) => log.records.map(({ value }) => value));
     return defined(contentAt(frame).producer)
@@ -161,7 +168,7 @@ test('a record has failed on the producer’s card only while its last attempt h
       if (attempts.at(-1)?.fate !== 'acknowledged') expect(failed).not.toEqual([]);
     }),
     {
-      numRuns: 25,
+      numRuns: caseCount(25),
       // The retry is older than the other requests that the card lists.
       examples: [
         [

@@ -1,11 +1,15 @@
 import { range } from 'd3';
 import * as fc from 'fast-check';
 import type { Command } from '#sim/core/command';
+import type { TrackHandle } from '#sim/engine/track-handle';
+import { chosen } from '#base/i18n/texts';
 import type { BrokerId } from '#base/ids';
 import { defined } from '#sim/core/testing/defined';
 import { modelOf } from '#sim/models/index';
 import { anyWalk, walk } from '#sim/models/kafka/testing/walk';
 import { scenarios } from '#content/catalogue';
+import { replayed } from '#content/testing/replayed';
+import type { Scenario } from '#documents/lessons/scenario';
 import { kafkaDefaults, settingsOf } from '#sim/models/kafka/defaults';
 import type { Placement } from '#sim/models/kafka/zones/placement';
 import { openTrack } from '#sim/models/load';
@@ -14,26 +18,38 @@ import { scriptOf } from '#analysis/frames/subject/script';
 import { sharedCommands } from '#analysis/scenarios/lesson';
 import type { FrameData } from '#analysis/reports/index';
 
-/** Every frame of a scenario, optionally on other brokers or with other commands. */
+interface Variation {
+  readonly isFreePlay?: boolean;
+  /** The one to open, if the run has several. */
+  readonly partition?: number;
+  readonly brokers?: readonly BrokerId[];
+  readonly commands?: readonly Command[];
+  readonly placement?: Placement;
+}
+
+/** By language and scenario, because a frame has sentences. */
+const sharedFrames = new Map<string, readonly FrameData[]>();
+
+/** Every frame of a scenario, optionally on other brokers or with other commands. Without a variation, all tests share them. */
 export async function framesOf(
   scenarioId: string,
-  {
-    brokers,
-    commands,
-    placement,
-    isFreePlay = false,
-    partition,
-  }: {
-    isFreePlay?: boolean;
-    /** The one to open, if the run has several. */
-    partition?: number;
-    brokers?: readonly BrokerId[];
-    commands?: readonly Command[];
-    placement?: Placement;
-  } = {},
+  variation?: Variation,
 ): Promise<readonly FrameData[]> {
   const scenario = scenarios.find(({ id }) => id === scenarioId);
   if (scenario === undefined) throw new Error(`There is no scenario ${scenarioId}.`);
+  if (variation !== undefined)
+    return framesIn(scenario, await trackOf(scenario, variation), variation);
+  const key = `${chosen().language} ${scenarioId}`;
+  const frames = sharedFrames.get(key) ?? framesIn(scenario, await replayed(scenarioId), {});
+  sharedFrames.set(key, frames);
+  return frames;
+}
+
+async function trackOf(
+  scenario: Scenario,
+  { brokers, commands, placement }: Variation,
+): Promise<TrackHandle> {
+  if (brokers === undefined && commands === undefined) return await replayed(scenario.id);
   let { config } = scenario;
   if (brokers !== undefined) {
     const { replicas, metadataMs } = kafkaDefaults(brokers);
@@ -43,12 +59,20 @@ export async function framesOf(
       kafka: { ...settingsOf(config), replicas, metadataMs, ...placement },
     };
   }
-  let track = await openTrack(scenario.modelId, config);
+  const track = await openTrack(scenario.modelId, config);
   for (const command of commands ?? scenario.steps.map((entry) => entry.command))
     track.perform(command);
-  const script = scriptOf(isFreePlay ? null : scenario, track, sharedCommands(scenario, track));
-  if (partition !== undefined && track.partitionNames.length > 0)
-    track = track.inPartition(partition);
+  return track;
+}
+
+function framesIn(
+  scenario: Scenario,
+  run: TrackHandle,
+  { isFreePlay = false, partition }: Variation,
+): readonly FrameData[] {
+  const script = scriptOf(isFreePlay ? null : scenario, run, sharedCommands(scenario, run));
+  const track =
+    partition !== undefined && run.partitionNames.length > 0 ? run.inPartition(partition) : run;
   const all = track.frames({ from: 0, to: track.frameCount });
   return framesWithPassages(track, all, { script });
 }

@@ -1,4 +1,5 @@
 /** Seeded runs of both models. */
+import { memoize } from 'es-toolkit';
 import * as fc from 'fast-check';
 import type { Command } from '#sim/core/command';
 import type { ClusterConfig } from '#sim/core/config';
@@ -12,6 +13,7 @@ import {
   anyZoneWalk,
   walk,
 } from '#sim/models/kafka/testing/walk';
+import { harmfulWalk } from '#sim/models/kafka/testing/walk-losses';
 import { miniKafka } from '#sim/models/minikafka/model';
 import { anyRun } from '#sim/models/minikafka/testing/arbitrary';
 import { commandsWith, messOf } from '#analysis/debrief/testing/mess';
@@ -27,6 +29,11 @@ export function played({ modelId, config, commands }: Run): TrackHandle {
   for (const command of commands) track.perform(command);
   return track;
 }
+
+/** A walk that tends to harm records, also under older versions. Several files read the same track, so continue only a copy. */
+export const harmfulRun = memoize(async (seed: number) =>
+  played({ modelId: 'kafka', ...(await harmfulWalk(seed)) }),
+);
 
 const walking =
   (walks: ReturnType<typeof anyWalk>) =>

@@ -1,5 +1,6 @@
 import english from 'virtual:essay';
 import chinese from 'virtual:essay.zh';
+import { memoize } from 'es-toolkit';
 import { expect, test } from 'vitest';
 import { headOf } from '#drawing/stage/content/status';
 import { brokerFacts } from '#app/learn/essay/broker-facts';
@@ -25,11 +26,11 @@ function textOf(block: Block): string {
 }
 const prose = english.map(textOf).join('\n');
 
-function play(choice: string) {
+const play = memoize((choice: string) => {
   const [name = '', option = ''] = choice.split(' ');
   const { trial, shown } = storyRequest(name, option);
   return storyOf(trial, shown);
-}
+});
 
 /** A choice, what the prose says of it, its outcome, and what the figure must show on the way, in order. */
 const STATEMENTS = [

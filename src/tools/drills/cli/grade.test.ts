@@ -4,6 +4,7 @@ import { csvParse, rollup, sum } from 'd3';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cli } from '#hosts/cli/testing/terminal';
+import { caseCount } from '#testing/random-cases';
 import { codeOf } from '../homework/homework-format';
 import {
   challengeWork,
@@ -145,7 +146,7 @@ test.each([
   const input = [
     'name,link',
     `Cy,#/submission/${await stray('Cy')}`,
-    `Ada,${await submissionLink('Ada', drillWork('Ada'))}`,
+    `Ada,${await linkOf('Ada')}`,
     `Ada,#/submission/${await stray('Ada')}`,
     `Bo,${await linkOf('Bo')}`,
     `Di,${await linkOf('Di')}`,
@@ -153,13 +154,13 @@ test.each([
   const { rows, verdicts, stderr } = await grade(input);
   expect(rows.map((row) => [row.homework, row['list name'], row.total].join(' '))).toEqual([
     `${shown} Cy 1`,
-    'Week 1 Ada 1',
+    'Week 1 Ada 0',
     `${shown} Ada 1`,
     'Week 1 Bo 0',
     'Week 1 Di 0',
   ]);
   expect(stderr).toContain(`(Cy): A link is for “${shown}”, not “Week 1”.`);
-  expect(verdicts.join(', ')).toBe('Cy: yes, Ada: yes, Ada: yes, Bo: no, Di: no');
+  expect(verdicts.join(', ')).toBe('Cy: yes, Ada: no, Ada: yes, Bo: no, Di: no');
 });
 
 test('links in an earlier format and in the newest are for one homework', async () => {
@@ -287,5 +288,6 @@ test('every student is either graded or reported with a line of their own', asyn
         }
       },
     ),
+    { numRuns: caseCount(30) },
   );
 });

@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '#sim/core/testing/defined';
 import type { Clue } from '../drill';
@@ -9,7 +10,7 @@ import { Incident } from '../simulation/incident';
 import { isBlocked } from '../simulation/snapshot';
 import { gradeOf, truthOf, verdictOf } from '../simulation/verdict';
 import { BROKERS, variantOf } from '../variant';
-import { sampled } from '#testing/sweep';
+import { caseCount, seeds } from '#testing/random-cases';
 import { unstoredRun } from '#worker/runs/run-file';
 import { replay } from '#worker/runs/replay';
 import { drillById, DRILLS, type DrillId } from './drills';
@@ -93,20 +94,15 @@ const SHORTFALLS: Readonly<Record<DrillId, Shortfall>> = {
   'a-replica-stays-out': 'unhealthy',
 };
 
-/** Also checks that grading, which leaves out the logs and the metrics, has the same result. */
-function verdictAfter(incident: Incident, name: string, lines: readonly string[]) {
+function verdictAfter(incident: Incident, lines: readonly string[]) {
   expect(lines.map((line) => incident.enter(line)).filter(({ isError }) => isError)).toEqual([]);
-  const verdict = verdictOf(incident, truthOf(incident));
-  const unwatched = new Incident(incident.drill, name, undefined, false);
-  expect(lines.map((line) => unwatched.enter(line))).toEqual(incident.transcript);
-  expect(verdict).toMatchObject(gradeOf(unwatched, truthOf(incident)));
-  return verdict;
+  return verdictOf(incident, truthOf(incident));
 }
 
 describe.each(DRILLS.map((drill, index) => [drill.id, drill, index] as const))(
   'the drill %s',
   (id, drill, index) => {
-    const names = sampled(NAMES, NAMES.length, index);
+    const names = seeds(1).map((seed) => String(seed + index));
 
     it.each(names)('has its alert and only its clue, and its fix passes: variant %s', (name) => {
       const incident = new Incident(drill, name);
@@ -118,7 +114,7 @@ describe.each(DRILLS.map((drill, index) => [drill.id, drill, index] as const))(
       expect(NOTES[drillTexts()[`${id}.note`]]?.(incident), 'the note').toBe(true);
       expect(CLAIMS[id]?.(incident) ?? true, 'the reveal').toBe(true);
 
-      const { shortfalls, clue } = verdictAfter(incident, name, script.fix);
+      const { shortfalls, clue } = verdictAfter(incident, script.fix);
       expect(shortfalls).toEqual([]);
       expect(clue.evidence).not.toEqual([]);
       expect(clue.topic).toBe(id === 'writes-are-rejected' ? incident.variant.side.name : null);
@@ -137,18 +133,40 @@ describe.each(DRILLS.map((drill, index) => [drill.id, drill, index] as const))(
   },
 );
 
-describe('a plausible mistake', () => {
-  const cases = DRILLS.flatMap((drill) => NAMES.map((name) => [drill.id, name, drill] as const));
+const anyVariant = fc.noBias(
+  fc.record({
+    id: fc.constantFrom(...DRILLS.map(({ id }) => id)),
+    name: fc.constantFrom(...NAMES),
+  }),
+);
 
-  // A cluster that stays unhealthy runs for minutes, so CI tries only every fourth drill.
-  it.each(sampled(cases, 4 * NAMES.length + 1, NAMES.length))(
-    'does not pass %s: variant %s',
-    (id, name, drill) => {
-      const incident = new Incident(drill, name);
-      expect(verdictAfter(incident, name, incident.script.mistake).shortfalls).toContain(
-        SHORTFALLS[id],
-      );
-    },
+/** Grading leaves out the logs and the metrics. */
+function expectSameGrade(incident: Incident, name: string, lines: readonly string[]) {
+  const verdict = verdictAfter(incident, lines);
+  const unwatched = new Incident(incident.drill, name, undefined, false);
+  expect(lines.map((line) => unwatched.enter(line))).toEqual(incident.transcript);
+  expect(verdict).toMatchObject(gradeOf(unwatched, truthOf(incident)));
+  return verdict;
+}
+
+it('grades a fix as the student’s page judges it', async () => {
+  await fc.assert(
+    fc.property(anyVariant, ({ id, name }) => {
+      const incident = new Incident(defined(drillById(id)), name);
+      expect(expectSameGrade(incident, name, incident.script.fix).shortfalls).toEqual([]);
+    }),
+    { numRuns: caseCount(1), endOnFailure: true },
+  );
+});
+
+it('does not pass a plausible mistake', async () => {
+  await fc.assert(
+    fc.property(anyVariant, ({ id, name }) => {
+      const incident = new Incident(defined(drillById(id)), name);
+      const { shortfalls } = expectSameGrade(incident, name, incident.script.mistake);
+      expect(shortfalls).toContain(SHORTFALLS[id]);
+    }),
+    { numRuns: caseCount(1), endOnFailure: true },
   );
 });
 
@@ -167,29 +185,27 @@ it('gives each drill a clue of its own', () => {
   expect(DRILLS.map(({ clue }) => clue).sort()).toEqual(Object.keys(CLUES).sort());
 });
 
-describe('the run that the reveal plays', () => {
-  const ids: DrillId[] = [
-    'one-topic-is-stuck',
-    ...DRILLS.map(({ id }) => id).filter((id) => id !== 'one-topic-is-stuck'),
-  ];
-
-  it.each(sampled(ids, ids.length))('ends like the simulation of %s', async (id) => {
-    const incident = new Incident(defined(drillById(id)), 'reveal');
-    for (const line of incident.script.mistake) incident.enter(line);
-    const { config, cluster } = incident;
-    const track = await replay(
-      unstoredRun({
-        title: id,
-        scenarioId: null,
-        modelId: 'kafka',
-        config,
-        commands: commandsOf(cluster),
-      }),
-    );
-    const replayed = track.partitionNames.map((_, index) => track.inPartition(index).end.view);
-    expect(replayed).toHaveLength(8);
-    expect(replayed.map(({ nowMs, partition }) => ({ nowMs, partition }))).toEqual(
-      cluster.views.map(({ nowMs, partition }) => ({ nowMs, partition })),
-    );
-  });
+it('plays a run in the reveal that ends like the simulation', async () => {
+  await fc.assert(
+    fc.property(anyVariant, async ({ id, name }) => {
+      const incident = new Incident(defined(drillById(id)), name);
+      for (const line of incident.script.mistake) incident.enter(line);
+      const { config, cluster } = incident;
+      const track = await replay(
+        unstoredRun({
+          title: id,
+          scenarioId: null,
+          modelId: 'kafka',
+          config,
+          commands: commandsOf(cluster),
+        }),
+      );
+      const replayed = track.partitionNames.map((_, index) => track.inPartition(index).end.view);
+      expect(replayed).toHaveLength(8);
+      expect(replayed.map(({ nowMs, partition }) => ({ nowMs, partition }))).toEqual(
+        cluster.views.map(({ nowMs, partition }) => ({ nowMs, partition })),
+      );
+    }),
+    { numRuns: caseCount(1), endOnFailure: true },
+  );
 });

@@ -1,6 +1,7 @@
 /** Compares the metrics of drills with those of incidents on a real cluster. One function reads both as `metrics.csv`. */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { memoize } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import { groupBy } from '#sim/core/group-by';
 import type { BrokerId } from '#base/ids';
@@ -10,7 +11,7 @@ import { columnOf, filesOf } from '../simulation/files';
 import { Incident } from '../simulation/incident';
 import { BROKERS } from '../variant';
 import { INCIDENTS, pathOfIncident, type IncidentName } from '../../logs/testing/oracle/recorded';
-import { sampled } from '#testing/sweep';
+import { seeds } from '#testing/random-cases';
 import { drillById, type DrillId } from './drills';
 
 type Row = Readonly<Record<string, string | undefined>>;
@@ -81,9 +82,9 @@ function rowsOf(csv: string): Row[] {
   return lines.map((cells) => Object.fromEntries(header.map((name, at) => [name, cells[at]])));
 }
 
-function recorded(name: IncidentName): Row[] {
-  return rowsOf(String(gunzipSync(readFileSync(`${pathOfIncident(name)}.metrics.csv.gz`))));
-}
+const recorded = memoize((name: IncidentName): readonly Row[] =>
+  rowsOf(String(gunzipSync(readFileSync(`${pathOfIncident(name)}.metrics.csv.gz`)))),
+);
 
 /** From the last sample before the fault, which leaves out the distraction, until the cluster has recovered. */
 function simulated({ drill, lines, rolesIn }: Match, variant: string) {
@@ -129,9 +130,7 @@ function recordedMoves(name: IncidentName) {
 describe.each(INCIDENTS.map((name, index) => [name, index] as const))(
   'the drill that matches %s',
   (name, index) => {
-    const variants = Array.from({ length: 8 }, (_, variant) => String(variant));
-
-    it.each(sampled(variants, variants.length, index))(
+    it.each(seeds(1).map((seed) => String(seed + index)))(
       'moves the same metrics in the same roles, and no others: variant %s',
       (variant) => {
         expect(simulated(MATCHES[name], variant)).toEqual(recordedMoves(name));

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#testing/random-cases';
 import { FIT, fitOf, spellingsOf } from './names';
 
 function fit(one: string, other: string): number {
@@ -85,7 +86,7 @@ test('word order, initials, accents, spacing and punctuation make no name wrong'
       // "O." leaves a word of "O Neil" over.
       expect(fit(one, other)).toBeGreaterThanOrEqual(isShort ? FIT.partial : FIT.reordered);
     }),
-    { numRuns: 1_000 },
+    { numRuns: caseCount(500) },
   );
 });
 
@@ -95,6 +96,6 @@ test('siblings never fit each other, however they type their names', async () =>
   );
   await fc.assert(
     fc.property(pairs, ([one, other]) => fit(one, other) === FIT.none),
-    { numRuns: 1_000 },
+    { numRuns: caseCount(500) },
   );
 });

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { allAnswers } from '../known-messages/answer';
 import { LIMITS } from '../limits';
 import { INCIDENTS, pathOfIncident } from '../testing/oracle/recorded';
-import { sampled } from '#testing/sweep';
 import { cli } from '#hosts/cli/testing/terminal';
 
 const read = (text: string, ...flags: string[]) => cli(['read', '-', ...flags], Buffer.from(text));
@@ -114,15 +113,12 @@ test('far down a file, only a warning or an error is looked up', async () => {
   ]);
 });
 
-test.each(sampled(INCIDENTS, 2))(
-  'the summary of %s has at most 200 words beside its events',
-  async (name) => {
-    const { stdout } = await cli(['read', pathOfIncident(name), '--summary']);
-    const prose = stdout.replaceAll(/^ .*:\d+\)$/gm, '').replace(/^Broker {2}[^]*?\n\n/m, '');
-    expect(prose).toContain('What happened');
-    expect(prose.match(/\S+/g)?.length).toBeLessThanOrEqual(200);
-  },
-);
+test.each(INCIDENTS)('the summary of %s has at most 200 words beside its events', async (name) => {
+  const { stdout } = await cli(['read', pathOfIncident(name), '--summary']);
+  const prose = stdout.replaceAll(/^ .*:\d+\)$/gm, '').replace(/^Broker {2}[^]*?\n\n/m, '');
+  expect(prose).toContain('What happened');
+  expect(prose.match(/\S+/g)?.length).toBeLessThanOrEqual(200);
+});
 
 test('a summary answers the lines of a failed directory that held no replica', async () => {
   const lines = [

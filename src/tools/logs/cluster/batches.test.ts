@@ -1,14 +1,10 @@
-// BATCHES_RUNS sets the number of random layouts, and BATCHES_SEED chooses others.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { wholeOption } from '#testing/whole-option';
+import { caseCount } from '#testing/random-cases';
 import { placeReplicas } from '#sim/models/kafka/topics/placer';
 import type { Brokers } from '../evidence';
 import { placedTopics, zonesOf, type ClusterShape } from '../testing/cluster-text';
 import { fewBatches, type Group } from './batches';
-
-const numRuns = wholeOption('BATCHES_RUNS', process.env.BATCHES_RUNS ?? '30', 1);
-const seed = wholeOption('BATCHES_SEED', process.env.BATCHES_SEED ?? '1');
 
 const ascending = (ids: Iterable<number>) => [...ids].sort((one, other) => one - other);
 const pairs = (...lists: Brokers[]) => lists.map((members) => ({ members, limit: 1 }));
@@ -76,7 +72,7 @@ test('a few brokers get the fewest batches possible', async () => {
     fc.property(fc.array(group, { maxLength: 10 }), (groups) => {
       expect(isPossible(groups, countFor(brokers, groups) - 1)).toBe(false);
     }),
-    { seed, numRuns },
+    { numRuns: caseCount(30) },
   );
 });
 
@@ -105,7 +101,7 @@ test('rack-aware placement over three zones needs at most three batches', async 
       fc.pre(respects(groups, (id) => zones.get(id)));
       expect(countFor(brokers, groups)).toBeLessThanOrEqual(3);
     }),
-    { seed, numRuns, plugins: [fc.unbiased()] },
+    { numRuns: caseCount(10), plugins: [fc.unbiased()] },
   );
 });
 

@@ -1,9 +1,8 @@
-// PLAN_RUNS sets the number of random clusters, and PLAN_SEED chooses others.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { wholeOption } from '#testing/whole-option';
+import { caseCount } from '#testing/random-cases';
 import { partitionName } from '../explain/partition';
 import { readEvidence } from '../read-evidence';
 import { anyOutputs, clusterOf } from '../testing/cluster-of';
@@ -16,8 +15,7 @@ import { restartPlan } from './restart-plan';
 import { describePlan } from './story/plan';
 import { whatIf } from './what-if';
 
-const numRuns = wholeOption('PLAN_RUNS', process.env.PLAN_RUNS ?? '100', 1);
-const seed = wholeOption('PLAN_SEED', process.env.PLAN_SEED ?? '1');
+const numRuns = caseCount(100);
 
 /** Such as `1,4 | 2`, then `3 atMinIsr t-0` for each blocked broker, then `unprotected u-0`. */
 function planOf(texts: string[], zones: Zones = new Map()): string[] {
@@ -160,7 +158,7 @@ test('every broker is in the plan once, and a batch harms only unprotected parti
         }
       }
     }),
-    { seed, numRuns },
+    { numRuns },
   );
   expect(sharedBatches).toBeGreaterThan(numRuns / 10);
 });
@@ -266,7 +264,7 @@ test('whenever any reassignment ends, each batch leaves the minimum in sync, or 
         }
       },
     ),
-    { seed, numRuns: 3 * numRuns },
+    { numRuns: 3 * numRuns },
   );
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(10);
 });

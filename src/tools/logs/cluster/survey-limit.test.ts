@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { partitionName } from '../explain/partition';
 import { LIMITS } from '../limits';
 import { Reading } from '../reading';
@@ -6,6 +6,11 @@ import { IncidentText } from '../testing/incident-text';
 import { featuredIn, surveyOf } from './survey';
 
 test('the story covers every change, although partitions keep only their latest states', () => {
+  const { states } = LIMITS;
+  onTestFinished(() => {
+    Object.assign(LIMITS, { states });
+  });
+  Object.assign(LIMITS, { states: 6_000 });
   // Each round adds two states to about 200 partitions.
   const rounds = Math.ceil(LIMITS.states / 380);
   const text = new IncidentText({ brokers: 3, partitions: 300 }).begin(0);

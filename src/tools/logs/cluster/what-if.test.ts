@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defined } from '#sim/core/testing/defined';
-import { wholeOption } from '#testing/whole-option';
+import { caseCount } from '#testing/random-cases';
 import { partitionName } from '../explain/partition';
 import { adviceOn, ANSWER_TONES, safeToRestart } from '../explain/restart';
 import { anyOutputs, clusterOf } from '../testing/cluster-of';
@@ -13,8 +13,7 @@ import { describePlan } from './story/plan';
 import { describeStop } from './story/stop';
 import { answerOf, whatIf } from './what-if';
 
-const numRuns = wholeOption('WHAT_IF_RUNS', process.env.WHAT_IF_RUNS ?? '100', 1);
-const seed = wholeOption('WHAT_IF_SEED', process.env.WHAT_IF_SEED ?? '1');
+const numRuns = caseCount(100);
 
 const t = (minIsr: number | null, ...rows: Row[]) => topicText('t', minIsr, rows);
 const three = (...isr: number[]): Row => ({ replicas: [1, 2, 3], isr });
@@ -100,7 +99,7 @@ test('a broker that the restart advice approves is safe to stop, in every output
         for (const each of all) expect(whatIf(each, [broker]).safe).toBe(true);
       }
     }),
-    { seed, numRuns },
+    { numRuns },
   );
   expect(approved).toBeGreaterThan(numRuns / 2);
 });
@@ -138,7 +137,7 @@ test('the advice, the what-if and the plan agree on every broker', async () => {
         }
       }
     }),
-    { seed, numRuns },
+    { numRuns },
   );
   expect([...seen].sort().join()).toBe('blocksWrites,needed,offline,safe,unknown,warned');
 });

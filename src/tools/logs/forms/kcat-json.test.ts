@@ -41,7 +41,6 @@ test('the order of the keys does not matter', async () => {
         expect(doubts).toEqual(query === '*' ? [] : [{ kind: 'filtered' }]);
       },
     ),
-    { seed: 1, numRuns: 100 },
   );
 });
 

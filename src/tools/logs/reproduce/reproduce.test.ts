@@ -4,17 +4,13 @@ import { defined } from '#sim/core/testing/defined';
 import { openTrackOf } from '#sim/engine/track-handle';
 import { readAs } from '#documents/files/read-file';
 import { kafka } from '#sim/models/kafka/model';
-import { wholeOption } from '#testing/whole-option';
-import { sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { newestFormat } from '#documents/migrations/versions';
 import type { Goal, Target } from './goal';
 import { reproduce } from './reproduce';
 import { anyGoal } from './testing/any-goal';
 import { changesOf, expectToPassThrough, reproduced, sequenceOf, states } from './testing/runs';
 import { verify } from './verify';
-
-const RUNS = wholeOption('REPRODUCE_RUNS', process.env.REPRODUCE_RUNS ?? String(sampleSize(12)), 1);
-const SEED = wholeOption('REPRODUCE_SEED', process.env.REPRODUCE_SEED ?? '1');
 
 function goal(text: string, more: Partial<Goal> = {}): Goal {
   return { replicas: [1, 2, 3], states: states(text), lagTimeMs: 4_000, ...more };
@@ -192,6 +188,6 @@ it('any sequence of shrinks, rejoins, failovers and outages gives a valid run fi
       expect(readAs('run', { text, name: null })).toMatchObject({ config, commands });
       expectToPassThrough(run, wanted.states);
     }),
-    { numRuns: RUNS, seed: SEED, endOnFailure: true },
+    { numRuns: caseCount(2), endOnFailure: true },
   );
 });

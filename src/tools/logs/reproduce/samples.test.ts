@@ -1,8 +1,9 @@
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defined } from '#sim/core/testing/defined';
 import { openTrackOf } from '#sim/engine/track-handle';
 import { kafka } from '#sim/models/kafka/model';
-import { sampled } from '#testing/sweep';
+import { caseCount, SEED } from '#testing/random-cases';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../testing/sample-files';
 import { updated } from '../testing/short-states';
@@ -50,17 +51,19 @@ it('minutes below the minimum ISR make writes fail, which a lower minimum lets t
   expect(failed(1)).toBe(0);
 });
 
-it.each(
-  sampled(
-    SAMPLE_NAMES.filter((name) => name.startsWith('pasted')),
-    5,
-  ),
-)('%s reproduces, without its names', (name) => {
-  const evidence = readEvidence(filesOfSample(name));
-  for (const partition of evidence.partitions) {
-    const goal = goalOf(partition, evidence);
-    const run = reproduced(goal);
-    expectToPassThrough(run, partition.states);
-    expect(JSON.stringify([goal, run])).not.toContain(`"${partition.topic}`);
-  }
-});
+const anyPaste = fc.noBias(
+  fc.constantFrom(...SAMPLE_NAMES.filter((name) => name.startsWith('pasted'))),
+);
+
+it.each(await fc.sample(anyPaste, { seed: SEED, numRuns: caseCount(4) }))(
+  '%s reproduces, without its names',
+  (name) => {
+    const evidence = readEvidence(filesOfSample(name));
+    for (const partition of evidence.partitions) {
+      const goal = goalOf(partition, evidence);
+      const run = reproduced(goal);
+      expectToPassThrough(run, partition.states);
+      expect(JSON.stringify([goal, run])).not.toContain(`"${partition.topic}`);
+    }
+  },
+);

@@ -1,10 +1,9 @@
-// WHAT_IF_RUNS sets the number of random clusters, and WHAT_IF_SEED chooses others.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defined } from '#sim/core/testing/defined';
 import { kafkaDefaults } from '#sim/models/kafka/defaults';
 import { kafkaDefinition } from '#sim/models/kafka/definition';
-import { wholeOption } from '#testing/whole-option';
+import { caseCount } from '#testing/random-cases';
 import { rulesOf } from '#sim/models/kafka/versions';
 import { whatIf } from '../cluster/what-if';
 import type { Brokers } from '../evidence';
@@ -21,9 +20,6 @@ import {
   type ModelPartition,
 } from './testing/sample-replay';
 import { Trial } from './trial';
-
-const RUNS = wholeOption('WHAT_IF_RUNS', process.env.WHAT_IF_RUNS ?? '60', 1);
-const SEED = wholeOption('WHAT_IF_SEED', process.env.WHAT_IF_SEED ?? '1');
 
 const BROKERS = [1, 2, 3, 4];
 const LAG_MS = 2_000;
@@ -163,7 +159,6 @@ async function check(
       property(given, note);
     }),
     {
-      seed: SEED,
       numRuns: RARE.length + numRuns,
       examples: RARE.map((given) => [given]),
       plugins: [fc.unbiased()],
@@ -178,7 +173,7 @@ test('the what-if agrees with the model', async () => {
     ...['safe', 'offlineBefore', 'belowBefore', 'oneReplica', 'minimumAboveReplicas'],
     ...['lastMemberListed', 'elrElection', 'elrMemberDown', 'elrMemberStopped', 'elrMemberIdle'],
   ];
-  await check(RUNS, cases, (given, note) => {
+  await check(caseCount(60), cases, (given, note) => {
     const trial = bringAbout(given);
     const before = partitionsIn(trial.state);
     const result = whatIf(clusterOf(described(trial, given.hasElr)), given.stopped);
@@ -233,7 +228,7 @@ test('the what-if agrees with the model', async () => {
 
 test('a sample gives each of its partitions the outcome that the what-if predicts', async () => {
   const cases = [...EFFECTS, 'unaffected', 'reassign', 'setLink', 'alreadyDown', 'elrElection'];
-  await check(Math.ceil(RUNS / 3), cases, (given, note) => {
+  await check(caseCount(20), cases, (given, note) => {
     const cluster = clusterOf(described(bringAbout(given), given.hasElr));
     const sample = sampleRun(cluster, given.stopped, new Map());
     if (sample === null) return;

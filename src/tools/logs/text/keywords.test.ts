@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#testing/random-cases';
 import { KeywordFinder } from './keywords';
 
 const WORDS = [
@@ -28,6 +29,6 @@ test('it finds the keyword that begins first, among parts of keywords and any ot
       if (at >= 0)
         expect(finder.found?.value).toBe(WORDS.find((each) => text.startsWith(each, at)));
     }),
-    { numRuns: 500 },
+    { numRuns: caseCount(500) },
   );
 });

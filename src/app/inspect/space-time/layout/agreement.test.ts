@@ -1,5 +1,6 @@
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '#testing/sweep';
+import { caseCount, SEED } from '#testing/random-cases';
 import { scenarioIds } from '#worker/testing/opened';
 import type { SpaceTime } from '#sim/engine/space-time';
 import type { FrameData } from '#analysis/reports/index';
@@ -13,7 +14,7 @@ import { played, SIZES, sizeFor } from './testing/pages';
 
 const TRIES = 8;
 
-/** The same numbers every time, spread over [0, below). */
+/** The same numbers for the same seed, spread over [0, below). */
 function numbers(seed: string): (below: number) => number {
   let state = Array.from(seed).reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, 7);
   return (below) => {
@@ -84,15 +85,17 @@ function underWayIn({ journeys }: SpaceTime, frame: number): readonly number[] {
     .sort((one, other) => one - other);
 }
 
+const anyScenario = fc.noBias(fc.constantFrom(...scenarioIds('kafka')));
+
 describe.each([
-  ...sampled(scenarioIds('kafka'), 8, 4),
+  ...(await fc.sample(anyScenario, { seed: SEED, numRuns: caseCount(8) })),
   'shrink-recover-fence',
   'acked-and-lost',
   'restart-and-promote',
 ])('%s', (scenarioId) => {
   it('tells at any frame what the stage tells', async () => {
     const run = await played(scenarioId);
-    const next = numbers(scenarioId);
+    const next = numbers(`${SEED} ${scenarioId}`);
     for (let time = 0; time < TRIES; time += 1) {
       const index = next(run.frames);
       const size = SIZES[next(SIZES.length)] ?? SIZES[0];

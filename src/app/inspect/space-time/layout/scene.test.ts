@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadLanguage } from '#base/i18n/load';
 import { choose, ENGLISH } from '#base/i18n/texts';
-import { sampled } from '#testing/sweep';
 import { rightOf, bottomOf, type Box } from '#drawing/layout/geometry';
 import { legsOf } from './arrows';
 import { headMarks } from './heads';
@@ -31,7 +30,7 @@ function wordsOf({ words, axis }: Scene): readonly Label[] {
 }
 
 describe.each(SCENARIOS)('%s', (scenarioId) => {
-  it.each(sampled(SIZES, 3))('writes nothing over anything else, at $name', async (size) => {
+  it.each(SIZES)('writes nothing over anything else, at $name', async (size) => {
     const run = await played(scenarioId);
     for (const { data, layout } of await pagesOf(run, size)) {
       const scene = sceneOf(data, layout);
@@ -43,20 +42,19 @@ describe.each(SCENARIOS)('%s', (scenarioId) => {
         ...scene.flags.flatMap(({ box }) => (box === null ? [] : [box])),
         ...scene.divergences.map(({ box }) => box),
       ];
-      words.forEach((word, index) => {
+      const flaws = words.flatMap((word, index) => {
         const box = labelBox(word);
-        const where = `“${word.text}” on the page from ${data.from}`;
         const other = words.slice(index + 1).find((next) => overlap(box, labelBox(next)));
-        expect(other?.text, where).toBeUndefined();
-        expect(
-          marks.find((mark) => overlap(box, mark)),
-          where,
-        ).toBeUndefined();
-        expect(box.x, where).toBeGreaterThanOrEqual(0);
-        expect(rightOf(box), where).toBeLessThanOrEqual(layout.width);
-        expect(bottomOf(box), where).toBeLessThanOrEqual(layout.height);
-        expect(word.size, where).toBeGreaterThanOrEqual(11);
+        const isInside =
+          box.x >= 0 && rightOf(box) <= layout.width && bottomOf(box) <= layout.height;
+        return [
+          ...(other === undefined ? [] : [`covers “${other.text}”`]),
+          ...(marks.some((mark) => overlap(box, mark)) ? ['covers a mark'] : []),
+          ...(isInside ? [] : ['is outside the picture']),
+          ...(word.size >= 11 ? [] : ['is too small']),
+        ].map((flaw) => `“${word.text}” ${flaw}`);
       });
+      expect(flaws, `the page from ${data.from}`).toEqual([]);
     }
   });
 

@@ -7,7 +7,6 @@ import { TALK_IDS } from '#content/talks/ids';
 import { DECK_SLIDES_MAX } from '#base/limits';
 import { defined } from '#sim/core/testing/defined';
 import { CuedDocument } from '#app/show/cues/document.svelte.ts';
-import { sampled } from '#testing/sweep';
 import { warningsOf } from '../exported-cues';
 import { stillsOf } from '../layout/frames';
 import { INCIDENT, opened } from '../testing/documents';
@@ -142,12 +141,9 @@ test('a deck with too many slides is rejected with advice', async () => {
   await expect(deckOf(await documentOf(steps), null)).rejects.toThrow('split the talk');
 });
 
-test.each([...new Set(['talk-invent', ...sampled(TALK_IDS, 6, 1)])])(
-  'the notes of %s name no key in a deck',
-  async (id) => {
-    const { presses } = await deckOf(await opened(id), null);
-    expect(presses.filter(({ notes }) => notes !== '').length).toBeGreaterThan(5);
-    for (const { notes } of presses)
-      expect(notes).not.toMatch(/▸|[Pp]ress ([0-9A-Z]\b|the winner)|\bW plays/);
-  },
-);
+test.each(TALK_IDS)('the notes of %s name no key in a deck', async (id) => {
+  const { presses } = await deckOf(await opened(id), null);
+  expect(presses.filter(({ notes }) => notes !== '').length).toBeGreaterThan(5);
+  for (const { notes } of presses)
+    expect(notes).not.toMatch(/▸|[Pp]ress ([0-9A-Z]\b|the winner)|\bW plays/);
+});

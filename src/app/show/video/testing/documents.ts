@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { memoize } from 'es-toolkit';
 import { Session } from '#app/run/session.svelte.ts';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { scenarios } from '#content/catalogue';
@@ -27,3 +28,9 @@ export async function scriptOf(document: CuedDocument, signal?: AbortSignal): Pr
   const survey = { session: document.session, size: { width: 1_280, height: 720 }, signal };
   return (await videoOf(document, { ...survey, siteUrl: null })).script;
 }
+
+/** A built-in scenario and the script of its video, in English. All tests share both, and only read them. */
+export const sharedVideo = memoize(async (scenarioId: string) => {
+  const document = await opened(scenarioId);
+  return { document, script: await scriptOf(document) };
+});

@@ -62,6 +62,15 @@ export const INCIDENTS: Record<string, () => Run> = {
       { type: 'setLink', from: 'controller', to: 2, state: 'held' },
       ...[{ type: 'shutdown', broker: 1 }, wait(1_000), produce('a', { broker: 2 }), wait(1_000)],
     ),
+  'a follower misses an election, and then the new leader crashes': () =>
+    runOf(
+      {},
+      { type: 'setLink', from: 'controller', to: 3, state: 'held' },
+      ...[{ type: 'shutdown', broker: 1 }, wait(1_000), produce('a', { broker: 2 }), wait(4_000)],
+      ...[on('crash', 2), wait(1_000)],
+    ),
+  'a follower’s fetcher drops the partition': () =>
+    runOf({}, { type: 'failFetcherPartition', broker: 2 }, produce('a'), wait(50_000)),
   'a follower restarts': () => runOf({}, ...restart(2)),
   'the leader restarts at once': () => runOf({}, on('crash', 1), on('start', 1), wait(15_000)),
   'two combined controllers crash after a restart': () =>

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { IS_FULL } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { grep } from './grep';
 import type { Host } from './program';
 import { runLine } from './shell';
@@ -23,9 +23,9 @@ const piece = fc.oneof(
   { weight: 4, arbitrary: fc.tuple(fc.constantFrom(...ATOMS), fc.constantFrom(...REPEATS)) },
   fc.constantFrom(['^1'], ['3$'], ['1$'], ['1|n'], [String.raw`3\|n`], [String.raw`1\b`]),
 );
-const hasGnuGrep = String(spawnSync('grep', ['--version']).stdout).includes('(GNU grep)');
 
-test.runIf(hasGnuGrep)('prints what GNU grep prints', async () => {
+test('prints what GNU grep prints', async () => {
+  expect(String(spawnSync('grep', ['--version']).stdout)).toContain('(GNU grep)');
   await fc.assert(
     fc.property(
       fc.array(piece, { minLength: 1, maxLength: 3 }),
@@ -37,11 +37,11 @@ test.runIf(hasGnuGrep)('prints what GNU grep prints', async () => {
         expect(grep(args, host, true)(LINES)).toEqual(stdout.split('\n').slice(0, -1));
       },
     ),
-    { numRuns: IS_FULL ? 600 : 40, seed: 1 },
+    { numRuns: caseCount(40) },
   );
 });
 
-test.runIf(hasGnuGrep)('gets the words that a shell would pass to it', () => {
+test('gets the words that a shell would pass to it', () => {
   const parts = ['a', ...String.raw`\. \\ \" \| \$ \s`.split(' ')];
   const words = parts.flatMap((one) =>
     parts.flatMap((other) => ['', "'", '"'].map((quote) => `${quote}${one}${other}${quote}`)),

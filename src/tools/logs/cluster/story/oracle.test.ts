@@ -1,8 +1,10 @@
 /** Checks the story against what really happened, in simulated runs and in recorded incidents. */
 import { join } from 'node:path';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { groupBy } from '#sim/core/group-by';
-import { IS_FULL, sampled } from '#testing/sweep';
+import { defined } from '#sim/core/testing/defined';
+import { caseCount, SEED, seeds } from '#testing/random-cases';
 import { readEvidence, type NamedText } from '../../read-evidence';
 import { contradictions, faultsNamedIn } from '../../testing/oracle/contradictions';
 import { partsOf, SKEW_MS } from '../../testing/oracle/partial';
@@ -54,7 +56,7 @@ function contradictionsInParts(parts: readonly [string, NamedText[]][], truth: T
   });
 }
 
-function expectTrueStories(files: readonly NamedText[], truth: Truth, seed: number): void {
+function expectTrueStory(files: readonly NamedText[], truth: Truth): void {
   const { history, episodes, found } = checked(files, truth);
   expect(found).toEqual([]);
   expect(history.series.filter(({ proven }) => proven)).toEqual([]);
@@ -64,19 +66,13 @@ function expectTrueStories(files: readonly NamedText[], truth: Truth, seed: numb
     longestPeriods(truth, CONDITIONS[name]).filter((ms) => ms > NOTICEABLE_MS).length;
   for (const name of HARMS)
     expect(history.harms[name].count, name).toBeGreaterThanOrEqual(noticeable(name));
-  expect(contradictionsInParts(partsOf(files, truth, seed), truth)).toEqual([]);
 }
 
-const SEEDS = Array.from({ length: 80 }, (_, index) => index + 1);
-
-test.each(sampled(SEEDS, 27, 1))(
-  'the story of simulated run %i is true, whatever is missing',
-  (seed) => {
-    const { files, truth } = simulatedIncident(seed);
-    expect.hasAssertions();
-    expectTrueStories(files, truth, seed);
-  },
-);
+test.each(seeds(1))('the story of simulated run %i is true, whatever is missing', (seed) => {
+  const { files, truth } = simulatedIncident(seed);
+  expectTrueStory(files, truth);
+  expect(contradictionsInParts(partsOf(files, truth, seed), truth)).toEqual([]);
+});
 
 test('a ZooKeeper controller’s outdated ISR does not count as a removal', () => {
   const { files, truth } = simulatedIncident(234);
@@ -110,14 +106,23 @@ describe('a recorded incident', () => {
       );
       expect(story.found).toEqual([]);
     }
-    if (IS_FULL) expectTrueStories(files, truth, 1);
+    expectTrueStory(files, truth);
   });
 
-  test.each(INCIDENTS)('%s is not misread from a part of its files', (name) => {
+  test.each(INCIDENTS)('%s is not misread from a part of its files', async (name) => {
     const { files, truth } = recordedIncident(name);
-    const byLogs = groupBy(partsOf(files, truth, 2), ([title]) => title.split(' and ')[0]);
-    const parts = sampled([...byLogs.values()], 8, INCIDENTS.indexOf(name)).flat();
-    expect(contradictionsInParts(parts, truth)).toEqual([]);
+    const byLogs = groupBy(partsOf(files, truth, SEED), ([title]) => title.split(' and ')[0]);
+    const groups = [...byLogs.values()];
+    // All incidents draw the same numbers, so each one shifts its choice.
+    const anyGroup = fc
+      .noBias(fc.nat())
+      .map((drawn) => (drawn + INCIDENTS.indexOf(name)) % groups.length);
+    await fc.assert(
+      fc.property(anyGroup, (at) => {
+        expect(contradictionsInParts(defined(groups[at]), truth)).toEqual([]);
+      }),
+      { numRuns: caseCount(2), endOnFailure: true },
+    );
   });
 
   test('charts an output’s counts as proven for its moment, and as unproven after it', () => {

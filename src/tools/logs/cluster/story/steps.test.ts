@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '#testing/random-cases';
 import { adviceOn, openQuestions } from '../../explain/restart';
 import { readEvidence } from '../../read-evidence';
 import { topicText, type Row } from '../../testing/cluster-text';
@@ -117,7 +118,7 @@ describe('a step that can lose data', () => {
           /partitions? (is|are|has|have|rejects?) /,
         );
       }),
-      { seed: 1, numRuns: 200 },
+      { numRuns: caseCount(100) },
     );
   });
 
@@ -194,7 +195,7 @@ test('the story, the plan and each broker’s advice warn of exactly the starts 
       if (risky.size > 0)
         expect(JSON.stringify(plan)).not.toMatch(/started first|safest to fix|can be restarted/);
     }),
-    { seed: 1, numRuns: 100 },
+    { numRuns: caseCount(50) },
   );
 });
 

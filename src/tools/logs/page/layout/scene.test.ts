@@ -5,7 +5,6 @@ import { brokersOf } from '../../explain/partition';
 import { readEvidence } from '../../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../../testing/sample-files';
 import { at, leads, updated } from '../../testing/short-states';
-import { sampled } from '#testing/sweep';
 import { flawsOf } from '#drawing/stage/testing/flaws';
 import { incidentArtboard, sceneOf, type Scene } from './scene';
 import { tracksOf } from '../timeline/tracks';
@@ -78,7 +77,7 @@ test('the timeline shows fencing, and a gap as unknown', () => {
   ]);
 });
 
-test.each(sampled(SAMPLE_NAMES, 4))('no words cover each other in %s', (name) => {
+test.each(SAMPLE_NAMES)('no words cover each other in %s', (name) => {
   for (const { scenes } of [false, true].flatMap((phone) => draw(filesOfSample(name), phone))) {
     for (const scene of scenes) expect(flawsOf(scene), scene.description).toEqual([]);
   }
