@@ -138,10 +138,9 @@ describe.each(COURSE)('the challenge of %s', (id) => {
   const isSolvedBy = (...actions: readonly Command[]): boolean =>
     obstacleOf(lesson, afterActions(lesson, startOf(lesson), ...actions)) === null;
 
-  // verdicts.test.ts plays the right attempts.
-  test('tells the detours from the wrong attempts', () => {
-    const { detours = [], wrong } = attemptsOf(id);
-    expect(detours.filter((actions) => !isSolvedBy(...actions))).toEqual([]);
+  test('tells the right attempts from the wrong ones', () => {
+    const { right, detours = [], wrong } = attemptsOf(id);
+    expect([...right, ...detours].filter((actions) => !isSolvedBy(...actions))).toEqual([]);
     expect(wrong.filter((actions) => isSolvedBy(...actions))).toEqual([]);
   });
 

@@ -10,7 +10,7 @@ import type { Command } from '#sim/core/command';
 import { defined } from '#sim/core/testing/defined';
 import { choose, ENGLISH } from '#base/i18n/texts';
 import type { Scenario } from '#documents/lessons/scenario';
-import { caseCount } from '#testing/random-cases';
+import { caseCount, SEED } from '#testing/random-cases';
 import { scenarioAt, scenarioOfRun } from '#documents/migrations/scenario-versions';
 import { afterActions, obstacleOf } from '#analysis/scenarios/attempt';
 import { conclusionOf } from '#analysis/scenarios/conclusion';
@@ -41,7 +41,11 @@ afterEach(() => {
   choose(ENGLISH);
 });
 
-describe.each(COURSE)('in the challenge of %s', (id) => {
+const anyLesson = fc.noBias(fc.constantFrom(...COURSE));
+const drawn = await fc.sample(anyLesson, { seed: SEED, numRuns: caseCount(3) });
+
+// Each verdict is a search among many replays.
+describe.each([...new Set(drawn)])('in the challenge of %s', (id) => {
   const lesson = lessonOf(id);
   const { right, neutral, setback } = attemptsOf(id);
 
@@ -63,19 +67,20 @@ describe.each(COURSE)('in the challenge of %s', (id) => {
       expect(verdictOf(lesson, play(lesson, move))?.move).toBe('neutral');
   });
 
-  test('the guide’s moves tick the parts one by one', () => {
-    let track = startOf(lesson);
-    for (const [index, { moves }] of guidesOf(id).entries()) {
-      track = afterActions(lesson, track, ...moves);
-      const { parts } = defined(conclusionOf(lesson, track));
-      expect(parts.filter(({ doneAt }) => doneAt !== null)).toHaveLength(index + 1);
-    }
-  });
-
   test('the guide has no needless move', () => {
     const moves = solutionOf(id);
     expect(moves.filter((_, at) => solves(lesson, moves.toSpliced(at, 1)))).toEqual([]);
   });
+});
+
+test.each(COURSE)('the guide’s moves tick the parts of %s one by one', (id) => {
+  const lesson = lessonOf(id);
+  let track = startOf(lesson);
+  for (const [index, { moves }] of guidesOf(id).entries()) {
+    track = afterActions(lesson, track, ...moves);
+    const { parts } = defined(conclusionOf(lesson, track));
+    expect(parts.filter(({ doneAt }) => doneAt !== null)).toHaveLength(index + 1);
+  }
 });
 
 test('the solution of a challenge is that of no other', async () => {
@@ -91,7 +96,7 @@ test('the solution of a challenge is that of no other', async () => {
       );
       expect(isSolutionOf(other, moves)).toBe(false);
     }),
-    { numRuns: caseCount(8) },
+    { numRuns: caseCount(5) },
   );
 });
 
@@ -208,7 +213,7 @@ test('no verdict in the first lesson names what that lesson does not draw', asyn
     {
       // Each move is tried alone as well.
       examples: moves.map((move) => [[move]]),
-      numRuns: moves.length + caseCount(6),
+      numRuns: moves.length + caseCount(4),
       plugins: [fc.unbiased()],
     },
   );

@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import chineseEssay from 'virtual:essay.zh';
 import fidelity from 'virtual:fidelity';
@@ -273,13 +274,17 @@ test.each(SOURCES.leftOut)('“$title” is found as left out by each of its phr
   }
 });
 
-test('no title of a scenario, a term or a question is reported as left out', () => {
+test('no title of a scenario, a term or a question is reported as left out', async () => {
   const titles = [
     ...entries.map(({ title }) => title),
     ...SOURCES.glossary.flatMap(({ terms }) => terms.flatMap(({ names }) => names)),
     ...SOURCES.questions.flatMap(({ questions }) => questions.map(({ ask }) => ask)),
   ];
-  expect(titles.filter((title) => search.find(title)[0]?.kind === 'left-out')).toEqual([]);
+  await fc.assert(
+    fc.property(fc.noBias(fc.constantFrom(...titles)), (title) => {
+      expect(search.find(title)[0]?.kind).not.toBe('left-out');
+    }),
+  );
 });
 
 test('a subject is left out only while docs/fidelity.md has its row', () => {

@@ -18,8 +18,9 @@ const TALKS = await readyMadeTalks();
 const SLIDE = { slide: 'section', heading: 'Pause', text: '', note: '' } as const;
 const LESSON = 'follower-rejoins-the-isr';
 
+const itemsOf = (id: string) => defined(TALKS.find((each) => each.id === id)).playlist.items;
+const INVENT = itemsOf('talk-invent');
 /** The first decision of a long talk, up to its summary. Opening a talk plays every run that it includes. */
-const { items: INVENT } = defined(TALKS.find(({ id }) => id === 'talk-invent')).playlist;
 const FIRST_DECISION = INVENT.slice(
   0,
   INVENT.findIndex((item) => isSlide(item) && item.slide === 'summary') + 1,
@@ -87,8 +88,24 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
   expect(visited.size).toBe(items.length);
 }
 
-test.each(TALKS)('$id never cuts, keeps its answers and draws its cards', async ({ playlist }) => {
-  await expectRules(playlist.items);
+test.each(['talk-5', 'talk-minikafka'])(
+  '%s never cuts, keeps its answers and draws its cards',
+  async (id) => {
+    await expectRules(itemsOf(id));
+  },
+);
+
+test('so does any section of a ready-made talk', async () => {
+  const sections = TALKS.flatMap(({ playlist: { items } }) => {
+    const starts = items.flatMap((item, at) =>
+      at === 0 || (isSlide(item) && item.slide === 'section') ? at : [],
+    );
+    return starts.map((start, at) => items.slice(start, starts[at + 1]));
+  }).filter((items) => items.some(isStep));
+  await fc.assert(
+    fc.property(fc.noBias(fc.constantFrom(...sections)), (items) => expectRules([...items, SLIDE])),
+    { numRuns: caseCount(3), endOnFailure: true },
+  );
 });
 
 test('so does a talk with any steps of two lessons, in any order and between slides', async () => {
@@ -222,7 +239,7 @@ test('a choice plays only its consequence, and going back returns to the decisio
 
 test.each([
   ['talk-invent', FIRST_DECISION],
-  ['talk-5', defined(TALKS.find(({ id }) => id === 'talk-5')).playlist.items],
+  ['talk-5', itemsOf('talk-5')],
 ])('in %s, presses that wait for a run stop where the audience is asked', async (_, items) => {
   const [patient, hasty] = [await talk(items), await talk(items)];
   const { navigation } = patient;

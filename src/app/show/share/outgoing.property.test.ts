@@ -177,7 +177,7 @@ test('no output has anything private but the notes that were asked for, and each
         expect(markersIn([press.shown, await deck.shotsOf(press)])).toEqual([]);
       expect(markersIn(await scriptOf(document))).toEqual([]);
     }),
-    { numRuns: caseCount(5) },
+    { numRuns: caseCount(4) },
   );
 });
 

@@ -2,7 +2,6 @@ import { sum } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { scenarios } from '#content/catalogue';
-import { COURSE } from '#content/course/order';
 import { caseCount, SEED } from '#testing/random-cases';
 import { CuedDocument } from '#app/show/cues/document.svelte.ts';
 import { newSandbox } from '#app/sandbox/new-sandbox';
@@ -18,6 +17,7 @@ import { readingMs } from './layout/reading';
 import { shotsOfClip } from './layout/range';
 import type { Part, VideoScript } from './layout/script';
 import { opened, scriptOf as scriptOfDocument, sharedVideo } from './testing/documents';
+import { LESSONS } from './testing/lessons';
 
 const scriptOf = async (id: string) => (await sharedVideo(id)).script;
 
@@ -30,8 +30,6 @@ function spokenShots(script: VideoScript, msPerLetter = 60) {
   );
   return shotsOf(script, 1, { speech });
 }
-
-const LESSONS = ['replication-in-one-minute', ...COURSE];
 
 test.each(LESSONS)(
   'the stage of %s is frozen for at most 35 percent of its speech, and a reader has time for each caption',

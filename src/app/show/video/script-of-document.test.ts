@@ -1,6 +1,5 @@
 import { max } from 'd3';
 import { expect, test } from 'vitest';
-import { COURSE } from '#content/course/order';
 import { chaptersOf, cuesOf, linesOf } from './layout/captions';
 import { closingCard, titleCard } from './layout/cards';
 import { videoMs } from './layout/frames';
@@ -9,6 +8,7 @@ import { shotsOfClip } from './layout/range';
 import { readingMs } from './layout/reading';
 import type { Shot, VideoScript } from './layout/script';
 import { INCIDENT, opened, scriptOf, sharedVideo } from './testing/documents';
+import { LESSONS } from './testing/lessons';
 
 const WHAT_IF = {
   kind: 'changes',
@@ -40,7 +40,7 @@ function captionsOf(shots: readonly Shot[]) {
   });
 }
 
-test.each([...DOCUMENTS.keys(), 'talk-5', ...COURSE])(
+test.each([...DOCUMENTS.keys(), 'talk-5', ...LESSONS])(
   'at any length, every text of %s stays until it is read',
   async (name) => {
     const video = await script(name);

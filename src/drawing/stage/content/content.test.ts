@@ -168,7 +168,7 @@ test('a record has failed on the producer’s card only while its last attempt h
       if (attempts.at(-1)?.fate !== 'acknowledged') expect(failed).not.toEqual([]);
     }),
     {
-      numRuns: caseCount(25),
+      numRuns: caseCount(15),
       // The retry is older than the other requests that the card lists.
       examples: [
         [

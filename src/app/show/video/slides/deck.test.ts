@@ -3,7 +3,6 @@ import { newSandbox } from '#app/sandbox/new-sandbox';
 import { Session } from '#app/run/session.svelte.ts';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { scenarios } from '#content/catalogue';
-import { TALK_IDS } from '#content/talks/ids';
 import { DECK_SLIDES_MAX } from '#base/limits';
 import { defined } from '#sim/core/testing/defined';
 import { CuedDocument } from '#app/show/cues/document.svelte.ts';
@@ -141,8 +140,9 @@ test('a deck with too many slides is rejected with advice', async () => {
   await expect(deckOf(await documentOf(steps), null)).rejects.toThrow('split the talk');
 });
 
-test.each(TALK_IDS)('the notes of %s name no key in a deck', async (id) => {
-  const { presses } = await deckOf(await opened(id), null);
+// talks.test.ts checks that every ready-made talk marks what it says about keys.
+test('the notes of a talk name no key in a deck', async () => {
+  const { presses } = await deckOf(await opened('talk-5'), null);
   expect(presses.filter(({ notes }) => notes !== '').length).toBeGreaterThan(5);
   for (const { notes } of presses)
     expect(notes).not.toMatch(/▸|[Pp]ress ([0-9A-Z]\b|the winner)|\bW plays/);
