@@ -170,21 +170,20 @@ function verdictShapes(
   const x = VALUES * box.width + 32 * k;
   const room = box.width - x - 8 * k;
   const mono = /^[A-Z_]+$/.test(verdict);
-  const looks: (Pick<Text, 'size' | 'weight' | 'mono' | 'fill'> & { words: string })[] = [
-    { ...QUIET, words: who, size: small },
-    {
-      words: verdict,
-      size: clamp(box.width / (mono ? 36 : 32), { min: small + 1, max: 25 * k }),
-      weight: 700,
-      mono,
-      fill: inkOf(tone, 'ink'),
-    },
-    ...(setting === '' ? [] : [{ ...QUIET, words: setting, size: small }]),
-  ];
-  const lines = looks.flatMap(({ words, ...look }) =>
-    wrapped(words, { ...look, room }).map((line) => ({ line, look })),
-  );
-  let y = (box.height - lines.reduce((sum, { look }) => sum + 1.2 * look.size, 0)) / 2;
+  const linesAt = (size: number) => {
+    const looks: (Pick<Text, 'size' | 'weight' | 'mono' | 'fill'> & { words: string })[] = [
+      { ...QUIET, words: who, size: small },
+      { words: verdict, size, weight: 700, mono, fill: inkOf(tone, 'ink') },
+      ...(setting === '' ? [] : [{ ...QUIET, words: setting, size: small }]),
+    ];
+    const lines = looks.flatMap(({ words, ...look }) =>
+      wrapped(words, { ...look, room }).map((line) => ({ line, look })),
+    );
+    return { lines, height: lines.reduce((sum, { look }) => sum + 1.2 * look.size, 0) };
+  };
+  const large = linesAt(clamp(box.width / (mono ? 36 : 32), { min: small + 1, max: 25 * k }));
+  const { lines, height } = large.height <= box.height ? large : linesAt(small + 1);
+  let y = (box.height - height) / 2;
   return [
     glyph('arrow', { x: x - 24 * k, y: box.height / 2 }, 24 * k, { stroke: inkOf(tone, 'ink3') }),
     ...lines.map(({ line, look }) => {
