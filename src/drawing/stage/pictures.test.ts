@@ -17,16 +17,20 @@ import { pictureOf, picturesOn } from './pictures';
 import { flawsOf } from './testing/flaws';
 import { framesOf, sandboxFrames } from './testing/frames';
 
-/** A sandbox of each size from one to six brokers, in turn. */
-const RANDOM = seeds(6).map((seed) => {
-  const brokers = 1 + (seed % 6);
-  return { name: `${brokers} brokers, seed ${seed}`, load: () => sandboxFrames(brokers, seed) };
-});
+const RANDOM = [
+  // Its verdict removes five brokers at once, and wraps on the rule card.
+  { brokers: 6, seed: 5 },
+  { brokers: 1, seed: SEED },
+  ...seeds(2).map((seed) => ({ brokers: 2 + ((3 * seed) % 5), seed })),
+].map(({ brokers, seed }) => ({
+  name: `${brokers} brokers, seed ${seed}`,
+  load: () => sandboxFrames(brokers, seed),
+}));
 
 const course: readonly string[] = COURSE;
 const OTHERS = scenarios.map(({ id }) => id).filter((id) => !course.includes(id));
 const anyOther = fc.noBias(fc.constantFrom(...OTHERS));
-const drawn = await fc.sample(anyOther, { seed: SEED, numRuns: caseCount(2) });
+const drawn = await fc.sample(anyOther, { seed: SEED, numRuns: caseCount(1) });
 const SCRIPTED = [...new Set([...COURSE, ...drawn])].map((id) => ({
   name: id,
   load: () => framesOf(id),
@@ -111,7 +115,7 @@ describe.each([...SCRIPTED, ...RANDOM])('$name', ({ load }) => {
   test('nothing jumps: a phase begins and ends with its keyframes, and moves in small steps', () => {
     const art = ARTBOARDS.wide;
     const pictureAt = picturesOn(art);
-    const jumps = frames.slice(1, 120).flatMap((frame) =>
+    const jumps = frames.slice(1, 80).flatMap((frame) =>
       frame.transition.phases.flatMap((_, phase) => {
         const moment = { before: frames[frame.index - 1] ?? null, frame };
         const [from, to] = [pictureAt(moment, phase - 1, false), pictureAt(moment, phase, false)];

@@ -1,4 +1,5 @@
 // Every text that says what became of records is compared with what the logs show.
+import { range } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NINE_DAYS } from '#content/essay/bad-days';
@@ -72,7 +73,9 @@ function expectOneCount(track: TrackHandle): void {
   expectLine(sentences, /from every broker/, fates.vanished);
 }
 
-test.each(seeds(4))('the scoreboard, the summary and the debriefs of walk %i', async (seed) => {
+const WALKS = seeds(4);
+
+test.each(WALKS)('the scoreboard, the summary and the debriefs of walk %i', async (seed) => {
   expectOneCount(await harmfulRun(seed));
 });
 
@@ -81,14 +84,15 @@ test('they also agree on every fate, with wiped disks and in old versions', asyn
     ...[/acknowledged records? \w+ lost/, /then lost/, /duplicated:/, /reordered:/, /every broker/],
     ...[/^wiped new.* lost:/s, /^wiped old.* lost:/s],
   ]);
-  for (let seed = 1; seed <= 600 && missing.size > 0; seed += 1) {
+  // The first seeds have them all, until a change to the walks makes this search go on.
+  for (const seed of [1, 2, 4, 9, 16, ...range(1, 601)]) {
+    if (missing.size === 0) break;
     const track = await harmfulRun(seed);
     const isWiped = track.commands.some(({ type }) => type === 'loseLog');
     const isOld = 'kafka' in track.config && !track.config.kafka.behaviour.strictMinIsr;
     const text = [isWiped ? 'wiped' : '', isOld ? 'old' : 'new', ...summaryOf(track).sentences];
     const met = [...missing].filter((words) => words.test(text.join(' ')));
-    if (met.length > 0) console.log('MET', seed, track.frameCount, met);
-    if (met.length > 0) expectOneCount(track);
+    if (met.length > 0 && !WALKS.includes(seed)) expectOneCount(track);
     for (const words of met) missing.delete(words);
   }
   expect([...missing]).toEqual([]);
