@@ -225,8 +225,9 @@ test('a zip file that cannot be read at any position must fit into memory', asyn
   }
 });
 
-test('a zip file of 70 MB is read from a pipe', async () => {
-  const bytes = zipOf([{ name: 'a.index', data: Buffer.alloc(70e6) }, OUTPUT], { method: 0 });
+test('a zip file is read from a pipe, even if a tar file of its size would not be held', async () => {
+  Object.assign(LIMITS, { heldBundleBytes: 1e6 });
+  const bytes = zipOf([{ name: 'a.index', data: Buffer.alloc(2e6) }, OUTPUT], { method: 0 });
   expect(await evidenceOf(['pipe', bytes])).toMatchObject({ partitionCount: 1, doubts: [] });
 });
 

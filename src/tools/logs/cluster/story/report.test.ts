@@ -56,7 +56,7 @@ test('keeps a topic’s name as text', () => {
   expect(prose).not.toMatch(/(?<!\\)(?:<img|\[a\]|`|\*x)|^# y|kafka-topics/m);
 });
 
-test.skipIf(process.platform === 'win32')('a quoted name is one word for the shell', () => {
+test('a quoted name is one word for the shell', () => {
   const printed = execFileSync('sh', ['-c', `printf '[%s]' ${shellQuoted(HOSTILE)}`]);
   expect(String(printed)).toBe(`[${HOSTILE.replace('\n', '¶')}]`);
 });
