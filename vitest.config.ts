@@ -5,6 +5,7 @@ import { TEST_MS, WAIT_MS } from '#testing/time-limits';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { lessons } from './vite/lessons.ts';
+import { plainExports } from './vite/plain-exports.ts';
 import { texts } from './vite/texts.ts';
 import { tryCharts } from './vite/try-charts.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
@@ -61,6 +62,7 @@ export default defineConfig({
           lessons(),
           tryCharts(),
           workerScopes(),
+          plainExports(),
         ],
         resolve: {
           conditions: ['browser'],
@@ -70,6 +72,8 @@ export default defineConfig({
           ...SHARED,
           name: 'page',
           environment: 'happy-dom',
+          // Most of a page dies young. With more room for new objects, few of them are ever copied.
+          execArgv: ['--min-semi-space-size=128', '--max-semi-space-size=128'],
           environmentOptions: { happyDOM: { width: 1280, height: 720 } },
           deps: { optimizer: { client: { enabled: true } } },
           // Otherwise the page and CodeMirror's own packages each load a copy of its state module.

@@ -9,8 +9,8 @@ class Port extends EventTarget {
   }
 }
 
-/** The `self` of each worker that was started. vite/worker-scopes.ts hands it to the worker's entry. */
-const workerScopes: Port[] = [];
+/** The `self` of each worker that is starting. vite/worker-scopes.ts hands it to the worker's entry. */
+const workerScopes: (Port | null)[] = [];
 Object.assign(globalThis, { workerScopes });
 
 /** Runs a real worker entry in this thread. Messages are cloned and arrive in a later task, as in a browser. */
@@ -26,8 +26,10 @@ export class InlineWorker extends Port {
     InlineWorker.running.add(this);
     const postMessage = this.deliver.bind(this, this);
     this.scope = Object.assign(new Port(), { name, postMessage });
-    const entry = `${url.pathname}?scope=${workerScopes.push(this.scope) - 1}`;
-    this.started = import(/* @vite-ignore */ entry);
+    const index = workerScopes.push(this.scope) - 1;
+    const entry = `${url.pathname}?scope=${index}`;
+    // The list would otherwise keep every worker's runs in memory.
+    this.started = import(/* @vite-ignore */ entry).then(() => (workerScopes[index] = null));
     InlineWorker.starts.push(this.started);
   }
 

@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeEach, expect, vi } from 'vitest';
 import { WAIT_MS } from '#testing/time-limits';
 import { InlineWorker } from './inline-worker';
 import './quiet-history';
+import { TOP_SPEED } from './timers';
 import { emptyProfile } from './window';
 
 /** There is no layout, so every element has the size of the stage in a laptop's window. */
@@ -15,13 +16,17 @@ const SIZE = { width: 1280, height: 520 };
 // happy-dom has `null` here. Without locks, the page acts as the only tab.
 Object.defineProperty(navigator, 'locks', { value: undefined });
 
+// Workers share this thread, so each busy one delays every action of a test.
+Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 });
+
 // happy-dom reports a change of the selection in the middle of CodeMirror's own update, which no browser does.
 document.addEventListener('selectionchange', (event) => {
   event.stopImmediatePropagation();
 });
 
 configure({
-  asyncUtilTimeout: WAIT_MS,
+  // Testing Library measures this limit on the page's clock.
+  asyncUtilTimeout: WAIT_MS * TOP_SPEED,
   // No style sheet is loaded, so asking whether an element is visible would only cost time.
   defaultHidden: true,
   getElementError: (message) => new Error(message?.slice(0, 1_000)),

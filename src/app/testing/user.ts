@@ -1,7 +1,8 @@
 // What a person does on the page and reads from it. Every action waits for its element, and then until the page is idle.
-import { fireEvent, screen, waitFor, within, type ByRoleMatcher } from '@testing-library/dom';
+import { fireEvent, screen, within, type ByRoleMatcher } from '@testing-library/dom';
 import { userEvent } from '@testing-library/user-event';
 import { expect, vi } from 'vitest';
+import { WAIT_MS } from '#testing/time-limits';
 import { waitUntil } from '#testing/wait-until';
 import { TAB_OF } from './folded-panels';
 import { idle } from './window';
@@ -13,6 +14,11 @@ type Name = string | RegExp;
 type Part = string | Element | Promise<Element>;
 
 const OPTIONS = { delay: null, pointerEventsCheck: 0 };
+
+/** Unlike Testing Library's own wait, this one does not observe every node of the page, which is slow in happy-dom. */
+function waitFor(get: () => HTMLElement): Promise<HTMLElement> {
+  return vi.waitFor(get, { interval: 20, timeout: WAIT_MS });
+}
 
 export async function find(part: Part): Promise<HTMLElement> {
   if (typeof part !== 'string') return (await part) as HTMLElement;
@@ -46,7 +52,7 @@ export const dialog = () => byRole('dialog');
 export async function field(label: Name, scope?: Part): Promise<HTMLElement> {
   const root = scope === undefined ? document.body : await find(scope);
   const options = { exact: false, selector: 'input, select, textarea' };
-  return first(await within(root).findAllByLabelText(label, options), label);
+  return await waitFor(() => first(within(root).queryAllByLabelText(label, options), label));
 }
 
 function first(elements: readonly HTMLElement[], what: Name): HTMLElement {
@@ -147,16 +153,18 @@ export async function sharedLink(): Promise<string> {
 export async function tab(name: string): Promise<void> {
   await click(byRole('tab', new RegExp(`^${TAB_OF[name] ?? name}`), 'inspector'));
   if (!(name in TAB_OF)) return;
-  const title = await within(await find('inspector')).findByText(name, {
-    selector: 'summary, summary span',
-  });
+  const inspector = within(await find('inspector'));
+  const title = await waitFor(() =>
+    inspector.getByText(name, { selector: 'summary, summary span' }),
+  );
   if (title.closest('details')?.open !== true) await click(title);
 }
 
 /** Presses a button or follows a link in the top bar's menu. */
 export async function more(name: string): Promise<void> {
   await click('more');
-  await click(within(await find('more-menu')).findByText(name));
+  const menu = within(await find('more-menu'));
+  await click(waitFor(() => menu.getByText(name)));
 }
 
 export async function openWork(): Promise<HTMLElement> {

@@ -2,6 +2,10 @@
 import { setTimeout as nextTask } from 'node:timers/promises';
 import { IDBFactory } from 'fake-indexeddb';
 import { mount, tick, unmount } from 'svelte';
+// The page loads the next two when it needs them, but compiling them must not count against the limit of a wait.
+import '#sim/models/kafka/model';
+import '../shell/InspectorPanel.svelte';
+import { vi } from 'vitest';
 import { waitUntil } from '#testing/wait-until';
 import { editing } from '../write/editor/editing.svelte';
 import { parseEmbedUrl } from '../show/embed/url';
@@ -16,9 +20,29 @@ import { clearTimers, trackTimers } from './timers';
 registerPageTools(PAGE_TOOLS);
 
 let mounted: object | null = null;
+/** How many actions are waiting for the page. The clock skips only between actions, so the next one finds the page as it was. */
+let actions = 0;
+
+/** Only a screen's root element says that it is idle. A selector would search the whole page after every change. */
+function isIdle(): boolean {
+  return [...document.body.children].some((part) =>
+    [part, ...part.children].some((root) => root.getAttribute('data-idle') === 'true'),
+  );
+}
 
 /** Modules outlive the page here, so a tool's tests add what resets their state when the page closes. */
 export const onClose = new Set<() => void>();
+
+const listen = addEventListener;
+const listeners: Parameters<typeof listen>[] = [];
+
+/** Notes the page's listeners on the window. One that stayed would keep the whole page in memory. */
+function trackListeners(): void {
+  vi.stubGlobal('addEventListener', (...given: Parameters<typeof listen>) => {
+    listeners.push(given);
+    listen(...given);
+  });
+}
 
 /** Loads a URL as a new document, such as `#/kafka/slow-follower/5` or `?embed=1#/kafka/slow-follower`. */
 export async function load(url: string, historyState: unknown = null): Promise<void> {
@@ -26,7 +50,8 @@ export async function load(url: string, historyState: unknown = null): Promise<v
   history.replaceState(historyState, '', url.replace(/^(?=[#?]|$)/, '/'));
   // The new page must not hear the events of the old one.
   await nextTask();
-  trackTimers();
+  trackTimers(() => actions === 0 && isIdle());
+  trackListeners();
   const { search, hash } = location;
   if (!search.includes('embed=1') || parseEmbedUrl(search, hash).stores) savedWork.open();
   const target = document.body.appendChild(document.createElement('div'));
@@ -54,11 +79,16 @@ export async function open(hash: string): Promise<void> {
 
 /** Waits until nothing is loading or animating. */
 export async function idle(): Promise<void> {
-  await nextTask();
-  await tick();
-  // The first start of a worker compiles its modules, which must not count against the limit below.
-  await Promise.all(InlineWorker.starts);
-  await waitUntil(() => document.querySelector('[data-idle="true"]'));
+  actions += 1;
+  try {
+    await nextTask();
+    await tick();
+    // The first start of a worker compiles its modules, which must not count against the limit below.
+    await Promise.all(InlineWorker.starts);
+    await waitUntil(isIdle);
+  } finally {
+    actions -= 1;
+  }
 }
 
 /** Closes the page and deletes what it has stored. The next visit is that of another person. */
@@ -75,6 +105,7 @@ async function close(): Promise<void> {
   mounted = null;
   for (const worker of InlineWorker.running) worker.terminate();
   clearTimers();
+  for (const given of listeners.splice(0)) removeEventListener(...given);
   await savedWork.close();
   for (const forget of onClose) forget();
   document.body.replaceChildren();
