@@ -8,27 +8,27 @@ const routes = inGuides(/(?<=[`"][^`"\s]*)#\/[^`"]*/g).filter(
   (url) => !/[A-Z]{2,}(?!-\d)/.test(url),
 );
 
-async function alertsAt(route: string): Promise<readonly string[]> {
+/** Follows a route in the open page, which is much cheaper than a new page for each. */
+async function problemsAt(route: string): Promise<readonly string[]> {
   await open(encodeURI(route));
-  return [...document.querySelectorAll('[role=alert]')].map(textOf).filter(Boolean);
+  const alerts = [...document.querySelectorAll('[role=alert]')].map(textOf).filter(Boolean);
+  const [, part] = /^#\/(?:glossary|rules|questions|fidelity)\/([^/]+)/.exec(route) ?? [];
+  const isMissing = part !== undefined && document.getElementById(part) === null;
+  return isMissing ? [...alerts, `The page has no part ${part}.`] : alerts;
 }
 
 test('the guides show routes of scenarios and of pages', () => {
   expect(routes).toEqual(expect.arrayContaining(['#/kafka/slow-follower', '#/drills']));
 });
 
-test.each(routes)('%s opens without a failure', async (route) => {
-  expect(await alertsAt(route)).toEqual([]);
+test('each of them opens without a failure, at the part of a page that it names', async () => {
+  for (const route of routes) expect.soft(await problemsAt(route), route).toEqual([]);
 });
 
-test.each(['#/kafka/slow-follower/none', '#/kips/none'])('%s fails', async (route) => {
-  expect(await alertsAt(route)).toHaveLength(1);
-});
-
-test.each(routes.filter((route) => /^#\/(glossary|rules|questions|fidelity)\/./.test(route)))(
-  '%s names a part of its page',
+test.each(['#/kafka/slow-follower/none', '#/kips/none', '#/glossary/none'])(
+  '%s fails',
   async (route) => {
-    await open(route);
-    expect(document.getElementById(route.split('/')[2] ?? '')).not.toBeNull();
+    await open('#/rules');
+    expect(await problemsAt(route)).not.toEqual([]);
   },
 );

@@ -1,9 +1,10 @@
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { COURSE } from '#content/course/order';
 import { pause, RECIPES, RIGHT, type Action } from '#content/course/testing/clicks';
 import { testDataOf } from '#content/course/testing/lesson-data';
 import { defined } from '#sim/core/testing/defined';
-import { sampled } from '#testing/sweep';
+import { caseCount, SEED } from '#testing/random-cases';
 import {
   act,
   all,
@@ -20,6 +21,12 @@ import {
 } from '../testing/user';
 
 const choose = (name: RegExp) => click(button(name, 'inspector'));
+
+async function openChallenge(id: string): Promise<void> {
+  await open(`#/kafka/${id}/0`);
+  await choose(/A challenge$/);
+  await expectText('caption', 'Challenge:');
+}
 
 async function runForm({ menu, checkboxes, fields }: Extract<Action, { menu: unknown }>) {
   await act(...menu);
@@ -41,26 +48,23 @@ async function attempt(actions: readonly Action[]): Promise<void> {
 }
 
 test.for(RECIPES)('the challenge of %s accepts the lesson’s own moves', async ([id, ...moves]) => {
-  await open(`#/kafka/${id}/0`);
-  await press('End');
-  await choose(/^Try it/);
-  await choose(/^Next/);
-  await choose(/^Try the challenge/);
+  await openChallenge(id);
   for (const together of moves) await makeMoves(together);
   await expectText('caption', 'Solved');
   expect(textOf(await find('title'))).not.toContain('Branch');
 });
 
-test.each(sampled(COURSE, 12, 2))(
+const [shuffled = []] = await fc.sample(fc.shuffledSubarray(COURSE, { minLength: COURSE.length }), {
+  numRuns: 1,
+  seed: SEED,
+});
+
+// Only the long search clicks through every lesson. learn/lesson/challenges.test.ts judges them all without the page.
+test.each(shuffled.slice(0, caseCount(2)))(
   'the challenge of %s judges attempts, keeps its advice behind the hint button, and accepts its solution',
   async (id) => {
     const [solution, ...wrong] = testDataOf(id).clicks;
-    await open(`#/kafka/${id}/0`);
-    await press('End');
-    await choose(/^Try it/);
-    await choose(/^Next/);
-    await choose(/^Try the challenge/);
-    await expectText('caption', 'Challenge:');
+    await openChallenge(id);
     for (const [actions, verdict, next] of wrong) {
       await attempt(actions);
       await expectText('verdict', verdict);
@@ -81,12 +85,7 @@ test.each(sampled(COURSE, 12, 2))(
 );
 
 test('in a challenge, a broker’s record opens that broker’s menu', async () => {
-  await open('#/kafka/leader-failover/0');
-  await press('End');
-  await choose(/^Try it/);
-  await choose(/^Next/);
-  await choose(/^Try the challenge/);
-  await expectText('caption', 'Challenge:');
+  await openChallenge('leader-failover');
   await click(defined(all('record')[0]));
   expect(textOf(await byRole('menu'))).toContain('Crash broker 1');
 });
@@ -105,11 +104,7 @@ test('the timeline hides the steps after the start of a challenge, which may sol
 });
 
 test('a checklist ticks in words too, and each move closes the hint', async () => {
-  await open('#/kafka/follower-rejoins-the-isr/0');
-  await press('End');
-  await choose(/^Try it/);
-  await choose(/^Next/);
-  await choose(/^Try the challenge/);
+  await openChallenge('follower-rejoins-the-isr');
   await expectText('checklist', /To do: Broker 2 is out of the ISR.*To do: Broker 2 is back/);
   await choose(/^Show a hint/);
   await choose(/^Show the solution/);

@@ -12,6 +12,7 @@ import {
   open,
   press,
   sharedLink,
+  textOf,
 } from '../testing/user';
 
 const EXAMPLE = readFileSync('src/documents/files/markdown/testing/talk.md', 'utf8');
@@ -75,18 +76,33 @@ test('a presentation starts at the slide on screen, and Esc returns to the step 
   await expectText('cue', /acks=1.*acks=all/s);
 });
 
+const part = (step: string) =>
+  `## ${step}\n${block('include', 'leader-failover', `step: ${step}`)}Mine: ${step}.\n`;
+const WITH_DECISION = `## Go\n${block('run', 'produce a')}## Which? {.decision}\n- First\n- Second\n${part('healthy')}${part('crash')}## End\n- Done`;
+
 test('a choice in the player leads to its consequence, and then past the others', async () => {
-  const part = (step: string) =>
-    `## ${step}\n${block('include', 'leader-failover', `step: ${step}`)}Mine: ${step}.\n`;
-  await paste(
-    `## Go\n${block('run', 'produce a')}## Which? {.decision}\n- First\n- Second\n${part('healthy')}${part('crash')}## End\n- Done`,
-  );
+  await paste(WITH_DECISION);
   await click(button('Next'));
   await click(button('Next'));
   await click(button(/First$/));
   await expectText('caption-text', /Mine: healthy/);
   await click(button('Next'));
   await expectText('slide', /^End/);
+});
+
+test('in a presentation, a number on a blank screen plays no choice', async () => {
+  await paste(WITH_DECISION);
+  await click(button('Next'));
+  await click(button('Next'));
+  await button(/First$/);
+  await press('p');
+  await expectText('slide', /^Which\?/);
+  const decision = textOf(await find('slide'));
+  await press('.');
+  await press('1');
+  expect(all('slide').map(textOf)).toEqual([decision]);
+  await press('1');
+  await expectText('lead', /^Choice: /);
 });
 
 test('the story shows the other blocks of a step with commands, and HTML stays text', async () => {

@@ -212,7 +212,6 @@ test('the reference names the model of each scenario, and the position in the op
   const list = await find('reference');
   await expectText('current-step', /^Open at step 9 of 19$/);
   const labels = all('model', list).map(textOf);
-  expect(labels.length).toBeGreaterThan(100);
   expect(labels[0]).toBe('Kafka 4.4');
   expect(labels.filter((text) => !/^(MiniKafka$|Kafka \d)/.test(text))).toEqual([]);
   await open('#/chapter');

@@ -2,14 +2,12 @@
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { CHAPTER_LESSONS, EXPERIMENT } from '#content/chapter';
-import { COURSE, COURSE_PARTS } from '#content/course/order';
+import { COURSE_PARTS } from '#content/course/order';
+import { replayed } from '#content/testing/replayed';
 import { defined } from '#sim/core/testing/defined';
-import { sampled } from '#testing/sweep';
 import { lessonPicture } from '#worker/home/requests';
-import { replay } from '#worker/runs/replay';
 import type { RunContext } from '#worker/runs/run-context';
 import { questionsIn } from '#analysis/scenarios/questions';
-import { scenarioRun } from '#worker/storage/run';
 import { metric } from '../testing/metrics';
 import {
   all,
@@ -28,7 +26,7 @@ const lessonOf = (id: string) => defined(scenarios.find((lesson) => lesson.id ==
 
 async function questionsOf(id: string) {
   const lesson = lessonOf(id);
-  return questionsIn(lesson, await replay(scenarioRun(lesson)), lesson.steps.length);
+  return questionsIn(lesson, await replayed(id), lesson.steps.length);
 }
 
 /** Saves an answer to every question of a lesson, as an earlier visit would have. */
@@ -40,19 +38,23 @@ async function answerAll(id: string): Promise<void> {
   localStorage.setItem('isrscope.answers/1', JSON.stringify(Object.fromEntries(answers)));
 }
 
-test.each(sampled([...COURSE], 6))('the inspector waits for each question of %s', async (id) => {
-  for (const { askedAt } of await questionsOf(id)) {
-    for (const frame of [Math.max(0, askedAt - 1), askedAt]) {
-      await open(`#/kafka/${id}/${frame}`);
-      for (const part of ['Invariants', 'Upcoming', 'Events']) await tab(part);
-      await expectText('events', 'would give away an answer');
-      await expectText('invariants-fold', /^Invariants ?This would give away an answer/);
-      await expectAbsent('next');
-      const numbers = [...(await find('events')).querySelectorAll('.number')].map(textOf);
-      expect(Math.max(...numbers.map(Number))).toBeLessThanOrEqual(askedAt);
+// The first lesson draws one partition, and the second a whole cluster.
+test.each(['leader-and-followers', 'restarting-a-cluster'])(
+  'the inspector waits for each question of %s',
+  async (id) => {
+    for (const { askedAt } of await questionsOf(id)) {
+      for (const frame of [Math.max(0, askedAt - 1), askedAt]) {
+        await open(`#/kafka/${id}/${frame}`);
+        for (const part of ['Invariants', 'Upcoming', 'Events']) await tab(part);
+        await expectText('events', 'would give away an answer');
+        await expectText('invariants-fold', /^Invariants ?This would give away an answer/);
+        await expectAbsent('next');
+        const numbers = [...(await find('events')).querySelectorAll('.number')].map(textOf);
+        expect(Math.max(...numbers.map(Number))).toBeLessThanOrEqual(askedAt);
+      }
     }
-  }
-});
+  },
+);
 
 test('the metrics count no lost record until the question about it is answered', async () => {
   await open('#/kafka/unclean-leader-election/reused');

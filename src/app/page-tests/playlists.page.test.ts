@@ -1,12 +1,11 @@
 import { screen } from '@testing-library/dom';
 import { expect, test, onTestFinished, vi } from 'vitest';
-import { SLIDE_PICTURE_BYTES_MAX } from '#base/limits';
 import { defined } from '#sim/core/testing/defined';
 import { linkCode } from '#documents/files/link-code';
 import { readSubject } from '#documents/files/single-file';
 import { writePlaylist } from '#documents/files/write-playlist';
+import * as limits from '#documents/lessons/lesson-limits';
 import type { PlaylistItem } from '#documents/lessons/playlist';
-import { sampled } from '#testing/sweep';
 import {
   all,
   button,
@@ -89,20 +88,15 @@ test('an empty talk cannot be presented, but can be edited', async () => {
 });
 
 test('a talk that cannot be converted says why, and is still saved as a file and deleted', async () => {
-  // Each of these lessons fits a file, but they do not fit one together.
-  const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="3" height="2"/>';
-  const data = `data:image/svg+xml;base64,${btoa(picture.padEnd(SLIDE_PICTURE_BYTES_MAX))}`;
-  const items = [];
-  for (const title of ['One', 'Two']) {
-    const start = { label: 'start', text: title };
-    const lesson = { title, start, steps: [], pictures: { a: data, b: data, c: data, d: data } };
-    await load('#/teach');
-    await upload(field('Open a file'), 'lesson.json', JSON.stringify(lesson));
-    await expect.poll(() => location.hash).toMatch(/^#\/kafka\/my-/);
-    const scenarioId = defined(location.hash.split('/')[2]);
-    items.push({ modelId: 'kafka', scenarioId, beat: 'start', note: NOTE });
-  }
+  const lesson = { title: 'Mine', start: { label: 'start', text: 'Mine' }, steps: [] };
+  await load('#/teach');
+  await upload(field('Open a file'), 'lesson.json', JSON.stringify(lesson));
+  await expect.poll(() => location.hash).toMatch(/^#\/kafka\/my-/);
+  const scenarioId = defined(location.hash.split('/')[2]);
+  const items = [{ modelId: 'kafka', scenarioId, beat: 'start', note: NOTE }];
   await openStored(items);
+  // With this limit, one lesson is already too many to carry.
+  vi.spyOn(limits as Record<string, unknown>, 'PLAYLIST_LESSONS_MAX', 'get').mockReturnValue(0);
   await click(button('Edit'));
   await expectText('failure', /could not be turned into a document.*8.*not been changed/);
   expect(await savedFile(button('Save as a file'))).toBe(writePlaylist({ title: TITLE, items }));
@@ -225,15 +219,10 @@ test('slides travel in a link, and stay plain text', async () => {
   await expectText('slide', /^<i>Sum<\/i>\s*\*\*One\*\*\s*<img src=x>$/);
 });
 
-test.each(
-  sampled(
-    [
-      ['on a first visit', '#/', 0],
-      ['in a lesson of the talk', '#/kafka/how-a-record-is-committed/3', 1],
-    ],
-    2,
-  ),
-)('a talk’s handout keeps the place to continue from, %s', async (_, before, offers) => {
+test.each([
+  ['on a first visit', '#/', 0],
+  ['in a lesson of the talk', '#/kafka/how-a-record-is-committed/3', 1],
+])('a talk’s handout keeps the place to continue from, %s', async (_, before, offers) => {
   async function offered() {
     await load('#/');
     return all('resume').map(textOf);
@@ -241,7 +230,7 @@ test.each(
   await open(before);
   const expected = await offered();
   expect(expected).toHaveLength(offers);
-  await load('#/handout/talk-15');
+  await load('#/handout/talk-5');
   await expect
     .poll(() => document.querySelector('article')?.getAttribute('aria-busy'))
     .toBe('false');
@@ -264,10 +253,17 @@ test('a handout’s first figure shows the problem that its caption tells', asyn
 });
 
 test('in a handout, decisions are questions, and their consequences are answers', async () => {
-  await openHandout('talk-invent');
-  expect(all('handout-question')).toHaveLength(8);
-  expect(document.querySelector('article')?.textContent).toContain('My list:');
+  const consequence = (step: string) =>
+    `## ${step}\n\`\`\`include\nleader-failover\nstep: ${step}\n\`\`\`\nMine: ${step}.\n`;
+  const talk = `## Which? {.decision}\n- First\n- Second\n${consequence('healthy')}${consequence('crash')}`;
+  await open('#/teach');
+  await upload(field('Open a file'), 'talk.md', talk);
+  await expect.poll(() => location.hash).toMatch(/^#\/kafka\/my-/);
+  await openHandout(defined(location.hash.split('/')[2]));
+  expect(all('handout-question')).toHaveLength(1);
+  expect(textOf(document.querySelector('article'))).toMatch(/Mine: healthy.*Mine: crash/);
   await click(field('Include the answers'));
+  expect(all('handout-question')).toHaveLength(1);
   expect(document.querySelectorAll('figure')).toHaveLength(0);
 });
 

@@ -51,17 +51,23 @@ async function presentQuestion(): Promise<void> {
   await find('room-question');
 }
 
-test('a talk resumes at each of its slides, steps, questions and guesses', async () => {
+test('a talk resumes at a slide, a step, a question and a guess', async () => {
+  const kind = (): string => {
+    if (all('slide').length > 0) return 'slide';
+    if (shown().join().includes('Make a guess')) return 'guess';
+    return all('room-question').length > 0 ? 'question' : 'step';
+  };
   await open('#/playlists/talk-5');
   await click(button('Present'));
-  const seen: string[] = [];
-  while (!seen.at(-1)?.includes('What to remember')) {
-    await expectToSurviveReload();
-    seen.push(...(all('room-question').length > 0 ? ['question'] : []), shown().join());
+  const seen = new Set<string>();
+  while (!shown().join().includes('What to remember')) {
     await press('PageDown');
+    await expect.poll(() => shown().join()).not.toContain('Fast-forward');
+    // Every slide, because runs change there, and the first cue of each other kind.
+    if (!seen.has(kind()) || kind() === 'slide') await expectToSurviveReload();
+    seen.add(kind());
   }
-  expect(seen).toContain('question');
-  expect(seen.join()).toContain('Make a guess');
+  expect(seen).toEqual(new Set(['slide', 'step', 'question', 'guess']));
 });
 
 test('a reload before a talk’s next run has opened resumes at the slide on screen', async () => {
@@ -142,17 +148,6 @@ test('the first press on a blank screen only brings the question back', async ()
   await press('PageDown');
   await find('room-question');
   expect(all('answer')).toEqual([]);
-});
-
-test('a number on a blank screen plays no choice', async () => {
-  await open('#/playlists/talk-invent');
-  await click(button(/^Present from 4,/));
-  const decision = textOf(await find('slide'));
-  await press('.');
-  await press('1');
-  expect(all('slide').map(textOf)).toEqual([decision]);
-  await press('1');
-  await expectText('lead', /^Choice: /);
 });
 
 test('whatever a presenter window copies while a talk is opening has the talk’s length', async () => {

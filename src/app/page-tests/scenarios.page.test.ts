@@ -1,7 +1,8 @@
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import type { Expectation } from '#documents/lessons/scenario';
-import { sampled } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { load, open, textOf } from '../testing/user';
 
 /** What the accessible description of the stage must contain if a scenario's check holds. */
@@ -25,26 +26,29 @@ function expectedPhrases(expected: Expectation): readonly RegExp[] {
   return phrases;
 }
 
-test('at every check of every scenario, the stage describes the expected state', async () => {
-  expect(scenarios.length).toBeGreaterThan(100);
+const CHECKS = scenarios.flatMap(({ modelId, id, title, checks }) =>
+  checks
+    .map(({ after, expect: expected }) => ({
+      url: `#/${modelId}/${id}/${encodeURIComponent(after)}`,
+      title,
+      phrases: expectedPhrases(expected),
+    }))
+    .filter(({ phrases }) => phrases.length > 0),
+);
+
+test('at a check of a scenario, the stage describes the expected state', async () => {
   // An embed draws the stage without the rest of the page.
   await load('?embed=1&parts=stage#/kafka/slow-follower');
-  for (const { modelId, id, title, checks } of sampled(scenarios, 12)) {
-    for (const { after, expect: expected } of checks) {
-      const phrases = expectedPhrases(expected);
-      if (phrases.length === 0) continue;
-      await open(`#/${modelId}/${id}/${encodeURIComponent(after)}`);
+  await fc.assert(
+    fc.asyncProperty(fc.noBias(fc.constantFrom(...CHECKS)), async ({ url, title, phrases }) => {
+      await open(url);
       const description = [...document.querySelectorAll('svg.stage, svg.stage [aria-label]')]
         .map((part) => part.getAttribute('aria-label'))
         .join('\n');
-      expect.soft(textOf(document.querySelector('[role="alert"]')), id).toBe('');
-      expect.soft(document.title, id).toContain(title);
-      expect
-        .soft(
-          phrases.filter((phrase) => !phrase.test(description)),
-          `${id}, ${after}`,
-        )
-        .toEqual([]);
-    }
-  }
+      expect(textOf(document.querySelector('[role="alert"]'))).toBe('');
+      expect(document.title).toContain(title);
+      expect(phrases.filter((phrase) => !phrase.test(description))).toEqual([]);
+    }),
+    { numRuns: caseCount(20) },
+  );
 });

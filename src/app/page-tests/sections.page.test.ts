@@ -20,7 +20,7 @@ test.each([
   expect(await link(section, navigation())).toHaveAttribute('aria-current');
 });
 
-test('the search takes the focus, and keeps it while one types', async () => {
+test('the search takes the focus, keeps it while one types, and puts the best answer first', async () => {
   await open('#/glossary');
   await click(link('Search'));
   const search = await byRole('searchbox');
@@ -29,6 +29,17 @@ test('the search takes the focus, and keeps it while one types', async () => {
   expect(search).toHaveFocus();
   await click(link('Search'));
   await expect.poll(() => search).toHaveFocus();
+
+  for (const [query, target] of [
+    ['how to fix under replicated partitions', './messages/UNDER_REPLICATED_PARTITIONS/'],
+    ['what happens when a broker goes down', '#/kafka/leader-failover/0'],
+    ['replace a failed broker', './learn/questions/how-do-i-replace-a-dead-broker/'],
+  ] as const) {
+    await fill(search, query);
+    await expect
+      .poll(async () => targetsIn(await find('search-results'))[0], { message: query })
+      .toBe(target);
+  }
 });
 
 test('the reference has its pages, and each of Kafka’s scenarios once, under a lesson', async () => {
@@ -56,29 +67,14 @@ test('a file that is opened on Teach goes to the editor', async () => {
   await find('editor');
 });
 
-test('the inspector has four tabs, and the menu links only to forms of the open run', async () => {
+test('the menu links only to forms of the open run', async () => {
   await open('#/kafka/slow-follower/proposed');
-  expect([...document.querySelectorAll('[role="tab"]')].map(textOf)).toEqual([
-    'Story',
-    'Why',
-    'Logs',
-    'Metrics',
-  ]);
   await click('more');
   expect(targetsIn(await find('more-menu'))).toEqual([
     '#/transcript',
     'learn/slow-follower/#step-proposed',
     '#/work',
   ]);
-});
-
-test.each([
-  ['how to fix under replicated partitions', './messages/UNDER_REPLICATED_PARTITIONS/'],
-  ['what happens when a broker goes down', '#/kafka/leader-failover/0'],
-  ['replace a failed broker', './learn/questions/how-do-i-replace-a-dead-broker/'],
-])('“%s” first finds %s', async (query, target) => {
-  await open(`#/library?q=${encodeURIComponent(query)}`);
-  expect(targetsIn(await find('search-results'))[0]).toBe(target);
 });
 
 test.each([

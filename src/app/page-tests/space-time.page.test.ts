@@ -1,5 +1,6 @@
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sampled, sampleSize } from '#testing/sweep';
+import { caseCount } from '#testing/random-cases';
 import { metric } from '../testing/metrics';
 import {
   button,
@@ -39,24 +40,25 @@ test('a key and a button switch the view, and the URL carries it', async () => {
   await expectText(dialog(), 'Switch between the stage and the space-time view');
 });
 
-test.each(sampled(['leader-crash', 'slow-follower'], 2))(
+test.each(['leader-crash', 'slow-follower'])(
   'the view agrees with the Metrics panel in %s',
   async (scenario) => {
     await open(`#/kafka/${scenario}/0${VIEW}`);
     await tab('All metrics');
-    let at = 7;
-    for (let time = 0; time < sampleSize(5); time += 1) {
-      at = (at * 31 + 17) % (lastFrame() + 1);
-      await open(`#/kafka/${scenario}/${at}${VIEW}`);
-      await expectText(WORDS, `Frame ${at}, `);
-      const lines = [...(await find(WORDS)).querySelectorAll('li')].map(textOf);
-      const line = lines.find((text) => text.startsWith(`Frame ${at}, `)) ?? '';
-      expect(line).toContain(`Leader ${metric('leader')},`);
-      expect(line).toContain(`high watermark ${metric('high watermark')}.`);
-      expect(/ISR \{([^}]*)\}/.exec(line)?.[1]?.split(', ')).toHaveLength(
-        Number(metric('ISR size')),
-      );
-    }
+    await fc.assert(
+      fc.asyncProperty(fc.noBias(fc.nat(lastFrame())), async (at) => {
+        await open(`#/kafka/${scenario}/${at}${VIEW}`);
+        await expectText(WORDS, `Frame ${at}, `);
+        const lines = [...(await find(WORDS)).querySelectorAll('li')].map(textOf);
+        const line = lines.find((text) => text.startsWith(`Frame ${at}, `)) ?? '';
+        expect(line).toContain(`Leader ${metric('leader')},`);
+        expect(line).toContain(`high watermark ${metric('high watermark')}.`);
+        expect(/ISR \{([^}]*)\}/.exec(line)?.[1]?.split(', ')).toHaveLength(
+          Number(metric('ISR size')),
+        );
+      }),
+      { numRuns: caseCount(3) },
+    );
   },
 );
 

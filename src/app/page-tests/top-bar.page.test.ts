@@ -45,12 +45,14 @@ test('the menu undoes and redoes a command, and offers each only when it is poss
   await button(/^Broker 2, crashed/, 'stage');
 });
 
-test.each(['glossary', 'playlists', 'transcript', 'handout', 'kips/lost-record'])(
-  '#/%s has the top bar, which leads to Learn in one click',
-  async (page) => {
+test('every page has the top bar, which leads to Learn in one click', async () => {
+  const targets = new Set<string | null>();
+  for (const page of ['glossary', 'playlists', 'transcript', 'handout', 'kips/lost-record']) {
     await open(`#/${page}`);
     await link('isrscope', topBar());
-    await click(link('Learn', topBar()));
-    await byRole('heading', /^Learn/);
-  },
-);
+    targets.add((await link('Learn', topBar())).getAttribute('href'));
+  }
+  expect(targets.size).toBe(1);
+  await click(link('Learn', topBar()));
+  await byRole('heading', /^Learn/);
+});
