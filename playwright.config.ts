@@ -6,6 +6,8 @@ import { TEST_MS, WAIT_MS } from '#testing/time-limits';
 
 // The server and the programs under test inherit the environment. A test that needs the site's URL passes its own.
 delete process.env['SITE_URL'];
+// Reporting each of the 500 files that the service worker fetches would cost more than fetching them.
+process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'] = '1';
 // Worker processes load this file again without the command line, so the choice travels in the environment.
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
 // The headless shell opens a page for half the CPU of the full browser, but it cannot show a window.
@@ -47,7 +49,7 @@ export default defineConfig({
     viewport,
     actionTimeout: WAIT_MS,
     // Tracing every test costs too much CPU. To trace one, repeat it with `--trace on`.
-    screenshot: 'only-on-failure',
+    trace: 'off',
     // Every test begins as a first visit; offline.spec.ts is about later ones.
     serviceWorkers: 'block',
   },

@@ -30,6 +30,8 @@ const SHARED = {
   isolate: false,
   // A test that needs the site's URL stubs its own.
   env: { SITE_URL: '' },
+  // Most objects die young. With more room for new ones, few of them are ever copied.
+  execArgv: ['--min-semi-space-size=128', '--max-semi-space-size=128'],
   testTimeout: TEST_MS,
   hookTimeout: TEST_MS,
   expect: { poll: { interval: 20, timeout: WAIT_MS } },
@@ -72,8 +74,6 @@ export default defineConfig({
           ...SHARED,
           name: 'page',
           environment: 'happy-dom',
-          // Most of a page dies young. With more room for new objects, few of them are ever copied.
-          execArgv: ['--min-semi-space-size=128', '--max-semi-space-size=128'],
           environmentOptions: { happyDOM: { width: 1280, height: 720 } },
           deps: { optimizer: { client: { enabled: true } } },
           // Otherwise the page and CodeMirror's own packages each load a copy of its state module.

@@ -15,7 +15,7 @@ const VIDEOS: [name: string, subject: [id: string, tryAt?: string], args: string
   ['the four animations', ['replication-in-one-minute'], []],
   ['a comparison in the dark', ['#/kips/lost-record'], ['--theme', 'dark']],
   ['questions in Chinese', ['log-truncation'], ['--lang', 'zh']],
-  ['a vertical Try it', ['leader-failover', 'try'], ['--vertical', '--size', '720x1280']],
+  ['a vertical Try it', ['leader-failover', 'try'], ['--vertical']],
   ['a talk with slides', ['talk-5'], []],
 ];
 

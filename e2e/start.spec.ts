@@ -29,9 +29,11 @@ test('after a change, npm start serves the page before its articles, and works o
   const server = spawn(process.execPath, START, { env });
   let output = '';
   server.stdout.on('data', (data: Buffer) => (output += data.toString()));
+  server.stderr.on('data', (data: Buffer) => (output += data.toString()));
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   try {
-    await expect.poll(() => output, { timeout: TEST_MS }).toMatch(/http:\S+\n/);
+    const hasEnded = () => /http:\S+\n/.test(output) || server.exitCode !== null;
+    await expect.poll(hasEnded, { timeout: TEST_MS }).toBe(true);
     expect(output).toContain('The articles are still being rendered');
     const url = /http:\S+/.exec(output)?.[0] ?? '';
     const page = await context.newPage();

@@ -15,6 +15,33 @@ function startProfile(
   });
 }
 
+test('a second tab follows the first and takes over when it closes', async ({
+  simulator,
+  context,
+}) => {
+  await branchWith(simulator, 'a');
+  await simulator.press('End');
+  const hash = new URL(simulator.page.url()).hash;
+  const page = await context.newPage();
+  const second = new SimulatorPage(page);
+  await second.open(hash);
+  await expect(page.getByTestId('reader')).toContainText('open in another tab');
+  // What the first does, the second shows.
+  await simulator.page.bringToFront();
+  await simulator.command('produce', { Records: 'second', acks: '1' });
+  await simulator.press('End');
+  await expect(second.sentence).toContainText('“second”');
+  await simulator.press('Home');
+  await expect(second.timeline).toHaveAttribute('aria-valuenow', '0');
+  // The second tab becomes the writer only after the first one closes.
+  await simulator.page.close();
+  await expect(page.getByTestId('reader')).toBeHidden();
+  await second.press('End');
+  const title = await second.title.innerText();
+  await second.command('fetch round');
+  await expect(second.title).toHaveText(title);
+});
+
 test.describe('storage that does not work', () => {
   test('denied: the page says so and the run continues in memory', async ({ simulator }) => {
     await simulator.page.route(/simulator.*\.js/, async (route) => {
