@@ -37,13 +37,14 @@ const SHARED = {
   expect: { poll: { interval: 20, timeout: WAIT_MS } },
 };
 const IN_NODE = { ...SHARED, setupFiles: [FAST_CHECK_SETUP, 'vite/test-setup.ts'] };
+const VITE_CONFIG = { ...page, plugins: [page.plugins, plainExports()] };
 
 export default defineConfig({
   test: {
     projects: [
-      { ...page, test: { ...IN_NODE, name: 'core', include: CORE_TESTS } },
+      { ...VITE_CONFIG, test: { ...IN_NODE, name: 'core', include: CORE_TESTS } },
       {
-        ...page,
+        ...VITE_CONFIG,
         test: {
           ...IN_NODE,
           name: 'unit',

@@ -23,6 +23,8 @@ export interface RenderedPart extends Omit<SitePart, 'previews'> {
 }
 
 const PROCESSES_MAX = 4;
+/** In MB. Most objects of a replay die young, and with this much room few of them are ever copied. */
+const ROOM_FOR_NEW_OBJECTS = '--min-semi-space-size=64';
 
 /** Bundles `src/hosts/site` for Node, and runs it. Jobs end in any order. */
 export async function renderSite(
@@ -54,7 +56,7 @@ export async function renderSite(
     onpart({ ...names, pages: [], charts: {}, files: assets, progress: 0 });
     const program = join(folder, 'site.worker.mjs');
     // The page's modules read their preferences, and Node warns of each process that touches its localStorage.
-    const execArgv = [...process.execArgv, '--no-experimental-webstorage'];
+    const execArgv = [...process.execArgv, '--no-experimental-webstorage', ROOM_FOR_NEW_OBJECTS];
     while (children.length < Math.min(PROCESSES_MAX, availableParallelism()))
       children.push(fork(program, { execArgv, serialization: 'advanced' }));
     await runJobs(children, ({ pages, charts, previews }, progress) => {
