@@ -172,6 +172,9 @@ export class LessonEditor {
   showLine(line: number): void {
     this.goTo(line);
     this.focus();
+    // After a dialog, Chromium puts the caret at the start of the text. CodeMirror corrects that only if its cursor has moved.
+    const caret = this.view?.domAtPos(this.state.selection.main.head);
+    if (caret !== undefined) getSelection()?.collapse(caret.node, caret.offset);
   }
 
   async settle() {
