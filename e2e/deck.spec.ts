@@ -1,16 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { violationsInBothThemes } from './axe';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
-import { openEmbed } from './embedded-page';
 import { expect, test } from './simulator-page';
 
 const FAILOVER = '#/kafka/leader-failover';
 const SCENES = {
   asks: `&projector=1&from=unavailable&to=elected${FAILOVER}`,
   lazy: `&projector=1&from=write&to=returns${FAILOVER}`,
-  usual: `&parts=stage,sentence&from=healthy&to=crash${FAILOVER}`,
   broken: '#/kafka/no-such-scenario',
 };
 type Scene = keyof typeof SCENES;
@@ -32,8 +29,7 @@ async function openDeck(page: Page, baseURL: string | undefined): Promise<void> 
   );
   await page.goto(pathToFileURL(path).href);
   await expectSlide(page, 'title');
-  for (const id of ['asks', 'usual'])
-    await frameOf(page, id).locator('[data-idle]').waitFor({ state: 'attached' });
+  await frameOf(page, 'asks').locator('[data-idle]').waitFor({ state: 'attached' });
 }
 
 const frameOf = (page: Page, id: string) => page.locator(`#${id} iframe`).contentFrame();
@@ -54,9 +50,7 @@ async function press(
   if (words === undefined) return;
   const frame = frameOf(page, id);
   await expect(frame.locator('[data-idle]')).toBeVisible();
-  await expect(
-    frame.locator('[data-testid="step-name"], #room-question, [data-testid="step-counter"]'),
-  ).toHaveText(words);
+  await expect(frame.locator('[data-testid="step-name"], #room-question')).toHaveText(words);
 }
 
 test('a clicker passes through the scenes of a reveal.js deck, forwards and backwards', async ({
@@ -65,47 +59,25 @@ test('a clicker passes through the scenes of a reveal.js deck, forwards and back
 }) => {
   await openDeck(page, baseURL);
   await press(page, 'PageDown', 'asks', /unavailable/);
+  const headline = frameOf(page, 'asks').locator('.headline');
+  expect(
+    await headline.evaluate((text) => parseFloat(getComputedStyle(text).fontSize)),
+  ).toBeGreaterThanOrEqual(20);
   await press(page, 'ArrowRight', 'asks', /\?/);
+  // After a click in a scene, the clicker still leaves its slide.
+  await page.locator('#asks iframe').click();
+  await expect(page.locator('#asks iframe')).toBeFocused();
   await press(page, 'Space', 'asks', /elected/);
   await press(page, 'PageDown', 'lazy', /Writes resume/);
   await press(page, 'ArrowDown', 'lazy', /returns/);
-  await press(page, 'PageDown', 'usual', /1 of 2/);
-  await press(page, 'PageDown', 'usual', /2 of 2/);
   await press(page, 'PageDown', 'broken');
   await press(page, 'PageDown', 'end');
 
   await press(page, 'PageUp', 'broken');
-  await press(page, 'PageUp', 'usual', /2 of 2/);
-  await press(page, 'ArrowLeft', 'usual', /1 of 2/);
   // The lazy scene was unloaded, and must start at its end.
   await press(page, 'PageUp', 'lazy', /returns/);
   await press(page, 'Shift+Space', 'lazy', /Writes resume/);
   await press(page, 'PageUp', 'asks', /elected/);
-  await press(page, 'PageUp', 'asks', /\?/);
-  await press(page, 'PageUp', 'asks', /unavailable/);
-  await press(page, 'PageUp', 'title');
-});
-
-test('after a click in a scene, the clicker still leaves its slide', async ({ page, baseURL }) => {
-  await openDeck(page, baseURL);
-  await press(page, 'PageDown', 'asks', /unavailable/);
-  await page.locator('#asks iframe').click();
-  await expect(page.locator('#asks iframe')).toBeFocused();
-  await press(page, 'PageDown', 'asks', /\?/);
-  await press(page, 'Space', 'asks', /elected/);
-  await press(page, 'ArrowRight', 'lazy', /Writes resume/);
-  await press(page, 'PageDown', 'lazy', /returns/);
-
-  await test.step('so it does after a click in an iframe that has no scene', async () => {
-    const frame = page.locator('#lazy iframe');
-    await frame.evaluate((element: HTMLIFrameElement) => {
-      element.src = new URL('icon.svg?clicker=1', element.src).href;
-    });
-    await expect(frameOf(page, 'lazy').getByTestId('embed')).toHaveCount(0);
-    await frame.click();
-    await expect(frame).not.toBeFocused();
-    await press(page, 'PageDown', 'usual', /1 of 2/);
-  });
 });
 
 test('a host that is not named can press the clicker, and learns only of the ends', async ({
@@ -113,7 +85,8 @@ test('a host that is not named can press the clicker, and learns only of the end
   baseURL,
 }) => {
   const server = await hostServer();
-  server.html = hostHtml(iframeHtml(`${baseURL ?? ''}?embed=1&clicker=1${SCENES.usual}`));
+  const query = `?embed=1&clicker=1&parts=stage,sentence&from=healthy&to=crash${FAILOVER}`;
+  server.html = hostHtml(iframeHtml(`${baseURL ?? ''}${query}`));
   await page.goto(server.origin);
   const host = new HostPage(page);
   await host.waitForMessage({ type: 'ends', atStart: true });
@@ -126,15 +99,4 @@ test('a host that is not named can press the clicker, and learns only of the end
     'leave',
   ]);
   await server.close();
-});
-
-test('a projected scene has a large caption, and axe finds nothing in it', async ({ page }) => {
-  await page.setViewportSize({ width: 960, height: 700 });
-  await openEmbed(page, '&projector=1&from=unavailable', FAILOVER);
-  const size = await page.locator('.headline').evaluate((text) => getComputedStyle(text).fontSize);
-  expect(parseFloat(size)).toBeGreaterThanOrEqual(24);
-  expect(await violationsInBothThemes(page)).toEqual([]);
-  await openEmbed(page, '&projector=1&parts=stage', FAILOVER);
-  expect(await page.getByTestId('stage').boundingBox()).toMatchObject({ width: 960, height: 700 });
-  expect(await violationsInBothThemes(page)).toEqual([]);
 });

@@ -1,9 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect } from './simulator-page';
 
-/** The URL hashes of one scenario of each model. */
 export const KAFKA_SCENARIO = '#/kafka/slow-follower';
-export const MINIKAFKA_SCENARIO = '#/minikafka/shrink-recover-fence';
 
 /** Opens an embed as a top-level page. It behaves the same inside an iframe. */
 export async function openEmbed(page: Page, query: string, hash = KAFKA_SCENARIO): Promise<void> {

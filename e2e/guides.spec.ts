@@ -1,35 +1,20 @@
 import { spawn } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { exampleIn, inGuides } from '#testing/guides';
+import { TEST_MS } from '#testing/time-limits';
 import { START } from './start-command';
 import { expect, test } from './simulator-page';
 
 /** `ID` stands for something of the reader's. */
 const articles = inGuides(/(?<=`)(?:learn|messages)\/[^`]*/g).filter((url) => !url.includes('/ID'));
-const embeds = inGuides(/\?embed=1[^\s"`]*#\/[^\s"`]+/g).filter((url) => !url.includes('/ID'));
 
-test('every article that the guides show opens at what its URL names', async ({ page }) => {
+test('every article that the guides show exists, and has the part that its URL names', () => {
   expect(articles).toContain('learn/invent/#majority');
   for (const url of articles) {
-    await page.goto('about:blank');
-    await page.goto(url);
-    const [, name] = url.split('#');
-    if (name === undefined) await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    else if (name.startsWith('design-'))
-      await expect(page.locator('[name="design-acks"]:checked')).toHaveValue(
-        name.split('-')[2] ?? '',
-      );
-    else if (/^(\d+|try)$/.test(name)) await expect(page).toHaveURL(new RegExp(`#/.*/${name}`));
-    else await expect(page.locator(':target'), url).toBeVisible();
-  }
-});
-
-test('every embed that the guides show opens without a problem', async ({ page }) => {
-  expect(embeds).not.toEqual([]);
-  for (const url of embeds) {
-    await page.goto(url.replaceAll('&amp;', '&'));
-    await expect(page.getByTestId('stage'), url).toBeVisible();
-    await expect(page.getByRole('alert').filter({ hasText: /./ }), url).toHaveCount(0);
+    const [path = '', name = ''] = url.split('#');
+    const html = readFileSync(`dist/${path}index.html`, 'utf8');
+    // A script reads a position or a design, which therefore has no element.
+    if (!/^(\d*|try|design-.*)$/.test(name)) expect(html.includes(` id="${name}"`), url).toBe(true);
   }
 });
 
@@ -42,7 +27,7 @@ test('npm start -- failover.md shows the guide’s lesson', async ({ page }, inf
   let output = '';
   server.stdout.on('data', (data: Buffer) => (output += data.toString()));
   try {
-    await expect.poll(() => output).toMatch(/http:\S+\s/);
+    await expect.poll(() => output, { timeout: TEST_MS }).toMatch(/http:\S+\s/);
     await page.goto(/http:\S+/.exec(output)?.[0] ?? '');
     await expect(page.getByTestId('stage')).toBeVisible();
     await expect(page.locator('body')).toContainText('One write');

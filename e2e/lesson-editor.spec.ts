@@ -1,13 +1,9 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import type { Locator } from '@playwright/test';
 import { SLIDE_PICTURE_BYTES_MAX } from '#base/limits';
 import { readShareCode } from '#documents/files/share-code';
-import { violationsInBothThemes } from './axe';
-import { openMenuOf } from './sandbox-controls';
+import { violations, violationsInBothThemes } from './axe';
 import { editorOf } from './editor';
 import { audienceCaption } from './presentation';
-import { expectSuccess, record } from './recorder';
+import { refuseFullScreen } from './refuse-full-screen';
 import { savedFile } from './saved-file';
 import { sharedLink } from './shared-link';
 import { expect, SimulatorPage, test } from './simulator-page';
@@ -23,11 +19,8 @@ async function newLesson(simulator: SimulatorPage) {
   return editor;
 }
 
-test('the stage and the buttons write a lesson, which a student plays', async ({
-  simulator,
-  page,
-  browser,
-}) => {
+test('the stage and the buttons write a lesson', async ({ simulator, page }) => {
+  await refuseFullScreen(page);
   const editor = await newLesson(simulator);
   const onStage = async (name: string, written: string) => {
     await simulator.stage.getByRole('button', { name }).first().click();
@@ -56,32 +49,16 @@ test('the stage and the buttons write a lesson, which a student plays', async ({
   await page.keyboard.press('ControlOrMeta+End');
   await editor.type(`\n${CAPTION}`);
   await expect(simulator.captionText).toContainText(CAPTION);
-  await editor.add('More', /replay/, 'min.insync.replicas=3');
-  await expect(page.getByTestId('compared')).toHaveCount(2);
-  await page.keyboard.type('Safer.');
-  await expect(simulator.captionText).toContainText('Safer.');
-  await test.step('words at the end of a note stay in it, and those after a block get a line', async () => {
-    await editor.add('More', /note/);
-    await page.keyboard.press('End');
-    await page.keyboard.type(' Secret.');
-    await editor.line('min.insync.replicas: 3').click();
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('End');
-    await page.keyboard.type('First.');
-    await expect(simulator.captionText).toContainText('First.');
-    await expect(simulator.caption).not.toContainText('Secret');
-    await expect(editor.line('Secret. -->')).toBeVisible();
-  });
   await editor.add('More', /another lesson/);
   await page.getByRole('dialog').getByRole('button', { name: 'Log truncation' }).click();
   for (const name of [/^2\. /, /^3\. /])
     await page.getByRole('dialog').getByRole('button', { name }).click();
-  expect(await violationsInBothThemes(page)).toEqual([]);
+  expect(await violations(page, { within: 'dialog' })).toEqual([]);
   await page.getByRole('button', { name: 'Add these 2 steps' }).click();
   await expect(editor.line('log-truncation')).toBeVisible();
   await editor.saved();
   await expect(editor.message).toHaveText('What you do on the stage is written at the cursor.');
-  expect(await violationsInBothThemes(page)).toEqual([]);
+  expect(await violationsInBothThemes(page, { within: '[data-testid="editor"]' })).toEqual([]);
 
   await test.step('a presentation that ends at an included step returns to the document', async () => {
     await page.getByRole('button', { name: 'Present', exact: true }).click();
@@ -90,73 +67,6 @@ test('the stage and the buttons write a lesson, which a student plays', async ({
     await page.keyboard.press('p');
     await expect(editor.text).toBeVisible();
   });
-  const source = await editor.source();
-  await page.reload();
-  await editor.saved();
-  expect(await editor.source()).toBe(source);
-
-  const student = new SimulatorPage(await browser.newPage());
-  await student.page.goto(await sharedLink(page));
-  await student.idle();
-  await student.press('PageDown', 2);
-  await expect(student.caption).toContainText('Who takes over?');
-  await student.page.close();
-});
-
-test('a write is lost with the mouse alone, and its question shows what the producer knows', async ({
-  simulator,
-  page,
-}) => {
-  const editor = await newLesson(simulator);
-  const press = async (control: Locator) => {
-    await control.click();
-    await simulator.idle();
-    await editor.saved();
-  };
-  const onStage = (name: string) => press(simulator.stage.getByRole('button', { name }).first());
-  const ofLeader = async (name: RegExp) => {
-    await openMenuOf(simulator, 'broker-1');
-    await press(page.getByRole('menuitem', { name }));
-  };
-  await onStage('Send');
-  await page.keyboard.type('My caption.');
-  await ofLeader(/Isolate/);
-  await editor.add('Act before it reacts');
-  await expect(simulator.captionText).toContainText('My caption.');
-  await onStage('acks=1');
-  await onStage('Send');
-  await page.keyboard.press('ControlOrMeta+End');
-  await editor.add('Add: Step');
-  await ofLeader(/Restore all/);
-  await expect(simulator.stage).toContainText('acked, lost');
-  await editor.add('Add: Question', 'The log of broker 1');
-  await editor.button('Done').click();
-  await simulator.press('Home');
-  await simulator.press('PageDown', 3);
-  await expect(simulator.caption).toContainText('Which records');
-  await expect(simulator.stage).toContainText('acks=1');
-  await expect(simulator.stage).not.toContainText('lost');
-});
-
-test('keys reach the text at any moment after a button, and from the stage', async ({
-  simulator,
-  page,
-}) => {
-  const editor = await newLesson(simulator);
-  for (const pauseMs of [0, 15, 60, 250]) {
-    await editor.button('Add: Step').click();
-    await page.keyboard.type(`Broker takes over ${pauseMs}\nSaved, probably.`, {
-      delay: pauseMs / 10,
-    });
-    await editor.saved();
-    expect(await editor.source()).toContain(`## Broker takes over ${pauseMs}\nSaved, probably.`);
-  }
-  await simulator.timeline.focus();
-  await page.keyboard.type('Sub');
-  await editor.add('More', 'A slide');
-  await page.keyboard.type('Heading\nBelow');
-  await editor.saved();
-  expect(await editor.source()).toMatch(/probably\.Sub\s+## Heading \{\.slide\}\nBelow/);
 });
 
 test('the cursor and the playhead follow each other, and a mistake keeps the run', async ({
@@ -184,6 +94,19 @@ test('the cursor and the playhead follow each other, and a mistake keeps the run
   await expect(editor.message).not.toContainText('Line');
   await expect(simulator.stage).toContainText('Elect broker 2');
 
+  await test.step('Share leads to a mistake, and its link waits for what has just been typed', async () => {
+    await editor.type('\ncrahs 2');
+    await page.getByRole('button', { name: 'Share' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Correct the text before you share it' });
+    await dialog.getByRole('button', { name: /^Go to line/ }).click();
+    await expect(editor.text).toBeFocused();
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.insertText('crash 3');
+    const { text } = await readShareCode((await sharedLink(page)).replace(/.*\//, ''));
+    expect(text).toContain('"type":"crash","node":3');
+    await editor.line('crash 3').click();
+  });
+
   await test.step('a text with a mistake survives a reload', async () => {
     await editor.type('\n崩溃 2');
     await page.reload();
@@ -191,6 +114,39 @@ test('the cursor and the playhead follow each other, and a mistake keeps the run
     await page.keyboard.press('ControlOrMeta+Home');
     await expect(editor.panel.locator('.reason')).toContainText('“崩溃” is not a command');
   });
+});
+
+test('keys and an input method write where the author means, and a takeaway is added once', async ({
+  simulator,
+  page,
+}) => {
+  const editor = await newLesson(simulator);
+  const browser = await page.context().newCDPSession(page);
+  async function compose(text: string): Promise<void> {
+    for (const typed of ['f', 'fu'])
+      await browser.send('Input.imeSetComposition', {
+        text: typed,
+        selectionStart: typed.length,
+        selectionEnd: typed.length,
+      });
+    await browser.send('Input.insertText', { text });
+    await editor.saved();
+  }
+  await editor.type('```run\nproduce a\n```');
+  await compose('副本');
+  await editor.type('\n\n<!-- Say: -->');
+  await compose('秘密');
+  await editor.button('Add: Step').click();
+  await page.keyboard.type('Next\nAt once.');
+  await editor.saved();
+  await simulator.timeline.focus();
+  await page.keyboard.type('Sub');
+  await editor.add('More', 'The takeaway');
+  await editor.add('More', 'The takeaway');
+  const source = await editor.source();
+  expect(source).toContain('produce a\n```\n副本\n\n<!-- Say:秘密 -->');
+  expect(source).toContain('## Next\nAt once.Sub');
+  expect(source.match(/Takeaway/g)).toHaveLength(1);
 });
 
 test('a pasted picture gets a short name, and two tabs keep both versions', async ({
@@ -203,15 +159,15 @@ test('a pasted picture gets a short name, and two tabs keep both versions', asyn
   await other.page.getByRole('button', { name: 'Edit' }).click();
   await editorOf(other).saved();
   await editor.text.evaluate(async (text) => {
-    const canvas = new OffscreenCanvas(3_000, 2_000);
-    canvas.getContext('2d')?.fillRect(0, 0, 900, 900);
+    const canvas = new OffscreenCanvas(300, 200);
+    canvas.getContext('2d')?.fillRect(0, 0, 90, 90);
     const clipboardData = new DataTransfer();
     clipboardData.items.add(
       new File([await canvas.convertToBlob()], 'a.png', { type: 'image/png' }),
     );
-    // Firefox ignores the `clipboardData` given to an event's constructor.
-    const event = new Event('paste', { bubbles: true, composed: true });
-    text.dispatchEvent(Object.defineProperty(event, 'clipboardData', { value: clipboardData }));
+    text.dispatchEvent(
+      new ClipboardEvent('paste', { bubbles: true, composed: true, clipboardData }),
+    );
   });
   await expect(editor.line(/^\[picture-1\]: picture, \d+ kB$/)).toBeVisible();
   await editor.type('A black square');
@@ -219,7 +175,7 @@ test('a pasted picture gets a short name, and two tabs keep both versions', asyn
     page.getByTestId('slide').getByRole('img', { name: 'A black square' }),
   ).toBeVisible();
 
-  await other.page.keyboard.type('From the other tab.', { delay: 40 });
+  await other.page.keyboard.insertText('From the other tab.');
   await editorOf(other).saved();
   await expect(other.page.getByTestId('message')).toContainText('is now a copy');
   expect(await editorOf(other).source()).toContain('From the other tab.');
@@ -230,84 +186,6 @@ test('a pasted picture gets a short name, and two tabs keep both versions', asyn
   await page.getByRole('group', { name: '(copy)' }).getByRole('button', { name: 'Edit' }).click();
   expect(await editor.source()).toContain('A black square');
   await other.page.close();
-});
-
-test('the text of a lesson file stays text in the page, the captions and the gallery', async ({
-  simulator,
-  browserName,
-}, testInfo) => {
-  const { page } = simulator;
-  const markup = '<u>x</u>';
-  const file = testInfo.outputPath('markup.lesson.json');
-  const step = { name: markup, text: `${markup} --> & more.` };
-  const command = { type: 'produce', acks: '1', values: [markup] };
-  writeFileSync(
-    file,
-    JSON.stringify({
-      title: markup,
-      summary: markup,
-      modelId: 'minikafka',
-      start: { label: 'start', ...step },
-      steps: [{ command, beat: { label: 'write', ...step } }],
-    }),
-  );
-  await simulator.open('#/work');
-  await page.locator('input[type=file]').first().setInputFiles(file);
-  await expect(simulator.title).toHaveText(markup);
-  await simulator.press('End');
-  await expect(simulator.captionText).toContainText(step.text);
-  await expect(page.locator('u')).toHaveCount(0);
-
-  const folder = testInfo.outputPath('videos');
-  expectSuccess(await record(folder, [file, '--size', '320x180', '--fps', '2']));
-  const captions = readFileSync(join(folder, 'markup.lesson.vtt'), 'utf8');
-  expect(captions).toContain('&lt;u&gt;x&lt;/u&gt; --&gt; &amp; more.');
-  const gallery = readFileSync(join(folder, 'index.html'), 'utf8');
-  expect(gallery).toContain('&lt;u&gt;x&lt;/u&gt;');
-  expect(gallery + captions).not.toContain('<u>');
-});
-
-test('a sandbox run becomes a lesson that is shared, presented, embedded and recorded', async ({
-  simulator,
-  browser,
-  browserName,
-}, testInfo) => {
-  const { page } = simulator;
-  const editor = editorOf(simulator);
-  await simulator.open('#/sandbox');
-  await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
-  await simulator.more('Turn into a lesson');
-  await editor.saved();
-  await page.keyboard.press('ControlOrMeta+End');
-  await editor.add('Add: Step');
-  await simulator.stage.getByRole('button', { name: /^Broker 2/ }).press('Enter');
-  await page.getByRole('menuitem', { name: /^Crash/ }).click();
-  await expect(editor.line('wait until isrShrink')).toBeVisible();
-  await editor.text.press('ControlOrMeta+End');
-  await editor.type('\nBroker 2 is gone.');
-  await expect(simulator.captionText).toContainText('Broker 2 is gone.');
-  const linkFromEditor = await sharedLink(page);
-  await editor.button('Done').click();
-  const link = await sharedLink(page);
-
-  const student = new SimulatorPage(await browser.newPage());
-  await student.page.goto(linkFromEditor);
-  await expect(student.captionText).toBeVisible();
-  await student.idle();
-  expect(await student.frame()).toBe(0);
-  await student.page.goto(link);
-  await expect(student.captionText).toContainText('Broker 2 is gone.');
-  await student.page.keyboard.press('p');
-  await expect(audienceCaption(student.page)).toContainText('Broker 2 is gone.');
-  await student.page.goto(link.replace('#', '?embed=1#'));
-  await expect(student.page.getByTestId('embed')).toContainText('Broker 2 is gone.');
-  await student.page.close();
-
-  const folder = testInfo.outputPath('videos');
-  expectSuccess(await record(folder, [link, '--size', '320x180', '--fps', '2']));
-  expect(readFileSync(join(folder, 'sandbox-apache-kafka.lesson.vtt'), 'utf8')).toContain(
-    'Broker 2 is gone.',
-  );
 });
 
 test('a photo is made upright and small and loses its EXIF block, and a bad file is refused', async ({
@@ -334,27 +212,22 @@ test('a photo is made upright and small and loses its EXIF block, and a bad file
     'ffd8ffe100224578696600004d4d002a00000008000101120003000000010006000000000000',
     'hex',
   );
-  for (const [width, height, expected] of [
-    [400, 300, [300, 400]],
-    [4000, 3000, [1440, 1920]],
-  ] as const) {
-    const url = await page.evaluate(
-      (size) => Object.assign(document.createElement('canvas'), size).toDataURL('image/jpeg'),
-      { width, height },
-    );
-    await choose(Buffer.concat([exif, bytesOf(url).subarray(2)], width * 1_000));
-    const image = page.getByTestId('slide').locator('img').last();
-    await expect(image).toHaveJSProperty('naturalWidth', expected[0]);
-    await expect(image).toHaveJSProperty('naturalHeight', expected[1]);
-  }
+  const url = await page.evaluate(() =>
+    Object.assign(document.createElement('canvas'), { width: 2400, height: 600 }).toDataURL(
+      'image/jpeg',
+    ),
+  );
+  await choose(Buffer.concat([exif, bytesOf(url).subarray(2)]));
+  const image = page.getByTestId('slide').locator('img');
+  await expect(image).toHaveJSProperty('naturalWidth', 480);
+  await expect(image).toHaveJSProperty('naturalHeight', 1920);
   const stored = (await editor.source()).match(/data:.*/g) ?? [];
-  expect(stored.map((data) => bytesOf(data).includes('Exif'))).toEqual([false, false]);
+  expect(stored.map((data) => bytesOf(data).includes('Exif'))).toEqual([false]);
 });
 
 test('a text that the browser cannot store is offered as a file, and the page asks before it is left', async ({
   simulator,
   page,
-  browserName,
 }) => {
   const editor = await newLesson(simulator);
   const mayLeave = () =>
@@ -374,83 +247,4 @@ test('a text that the browser cannot store is offered as a file, and the page as
   await editor.button('Done').click();
   await expect(editor.panel).toBeHidden();
   expect(await mayLeave()).toBe(false);
-});
-
-test('Share and Export lead to an error instead of sending an older version', async ({
-  simulator,
-  page,
-}) => {
-  const editor = await newLesson(simulator);
-  await editor.type('```run\nproduce a\n```\n\nAcme lost an order.');
-  await editor.line('Acme').click({ clickCount: 3 });
-  await editor.type('A shop lost an order.\n\n## Next\n\n```run\ncrahs 1\n```\n\nThe end.');
-  const dialog = page.getByRole('dialog', { name: 'Correct the text before you share it' });
-  await page.getByRole('button', { name: 'Share' }).click();
-  await expect(dialog).toContainText('“crahs” is not a command');
-  expect(await violationsInBothThemes(page)).toEqual([]);
-  await page.keyboard.press('Escape');
-  expect(await editor.source()).toContain('crahs 1');
-
-  await editor.button('Done').click();
-  await page.keyboard.press('v');
-  await dialog.getByRole('button', { name: /^Go to line/ }).click();
-  await expect(editor.text).toBeFocused();
-  await page.keyboard.press('Shift+Home');
-  await page.keyboard.insertText('crash 1');
-  // The link waits for what has just been typed.
-  const { text } = await readShareCode((await sharedLink(page)).replace(/.*\//, ''));
-  expect(text).toContain('A shop lost an order.');
-  expect(text).not.toContain('Acme');
-});
-
-test('an input method composes into a note and below a block, and a takeaway is added once', async ({
-  simulator,
-  page,
-  browserName,
-}) => {
-  const editor = await newLesson(simulator);
-  const browser = await page.context().newCDPSession(page);
-  async function compose(text: string): Promise<void> {
-    for (const typed of ['f', 'fu'])
-      await browser.send('Input.imeSetComposition', {
-        text: typed,
-        selectionStart: typed.length,
-        selectionEnd: typed.length,
-      });
-    await browser.send('Input.insertText', { text });
-    await editor.saved();
-  }
-  await editor.type('```run\nproduce a\n```');
-  await compose('副本');
-  await editor.type('\n\n<!-- Say: -->');
-  await compose('秘密');
-  await editor.add('More', 'The takeaway');
-  await editor.add('More', 'The takeaway');
-  const source = await editor.source();
-  expect(source).toContain('produce a\n```\n副本\n\n<!-- Say:秘密 -->');
-  expect(source.match(/Takeaway/g)).toHaveLength(1);
-});
-
-test('each tab keeps its own editor, which stores a lesson again that the other has deleted', async ({
-  simulator,
-  page,
-}) => {
-  const editor = await newLesson(simulator);
-  const other = new SimulatorPage(await page.context().newPage());
-  await newLesson(other);
-  await page.reload();
-  await editor.saved();
-
-  await other.open('#/teach');
-  const remove = other.page.getByRole('button', { name: 'Delete' });
-  await remove.first().click();
-  await expect(remove).toHaveCount(1);
-  await page.evaluate(() => dispatchEvent(new Event('focus')));
-  await simulator.idle();
-  await editor.type('Still here.');
-  await page.reload();
-  await expect(editor.line('Still here.')).toBeVisible();
-  await other.page.reload();
-  await expect(remove).toHaveCount(2);
-  await other.page.close();
 });

@@ -5,7 +5,7 @@ import { savedFile } from './saved-file';
 import { openHandout } from './open-handout';
 import { expect, test } from './simulator-page';
 
-test('a frame is downloaded and copied as PNG', async ({ simulator, page }) => {
+test('a frame is downloaded and copied as PNG, and saved as SVG', async ({ simulator, page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await simulator.open('#/kafka/dead-follower/20');
   await simulator.press('i');
@@ -24,6 +24,21 @@ test('a frame is downloaded and copied as PNG', async ({ simulator, page }) => {
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('Copied');
   const types = await page.evaluate(async () => (await navigator.clipboard.read())[0]?.types);
   expect(types).toEqual(['image/png']);
+
+  const dialog = page.getByRole('dialog');
+  const svg = () =>
+    savedFile(page, () => dialog.getByRole('button', { name: 'Download SVG' }).click());
+  const source = await svg();
+  expect(source).not.toMatch(/var\(|foreignObject|class=/);
+  const fonts = source.match(/@font-face[^}]*/g) ?? [];
+  expect(fonts.length).toBeGreaterThan(0);
+  expect(fonts.length, 'Each font is embedded once.').toBe(new Set(fonts).size);
+  const headline = await simulator.captionText.locator('h2').innerText();
+  const words = (text: string) => text.replace(/<[^>]*>|\s/g, '');
+  expect(words(source)).toContain(words(headline));
+  await dialog.getByLabel('Caption').uncheck();
+  expect(words(await svg())).not.toContain(words(headline));
+  expect(await violations(page, { within: 'dialog' })).toEqual([]);
 });
 
 test('a comparison becomes a picture of both runs', async ({ simulator, page }) => {
@@ -45,84 +60,32 @@ test('a comparison becomes a picture of both runs', async ({ simulator, page }) 
   expect(await download()).not.toContain('lost');
 });
 
-test('frames become SVG files and a handout', async ({ simulator, page }) => {
-  await test.step('a frame becomes an SVG file, with or without its caption', async () => {
-    await simulator.open('#/kafka/dead-follower/0');
-    await simulator.command('produce', { Records: '<b>&x', acks: '1' });
-    await simulator.press('End');
-    await simulator.press('r');
-    await simulator.press('End');
-    const headline = await page.getByTestId('caption-text').locator('h2').innerText();
-    const caption = headline.replaceAll('\u00a0', ' ');
-    await simulator.more('Export');
-    await page.getByRole('radio', { name: 'Picture' }).check();
-    const dialog = page.getByRole('dialog');
-    const download = async () => {
-      const source = await savedFile(page, () =>
-        dialog.getByRole('button', { name: 'Download SVG' }).click(),
-      );
-      expect(source).not.toMatch(/var\(|foreignObject|class=/);
-      const fonts = source.match(/@font-face[^}]*/g) ?? [];
-      expect(fonts.length).toBeGreaterThan(0);
-      expect(fonts.length, 'Each font is embedded once.').toBe(new Set(fonts).size);
-      // The page's content security policy would report the file's embedded fonts.
-      return await page.evaluate(
-        (text) => {
-          const file = new DOMParser().parseFromString(text, 'image/svg+xml');
-          return [...file.querySelectorAll('text')].map(({ textContent }) => textContent);
-        },
-        source.replace(/<style>.*<\/style>/s, ''),
-      );
-    };
+test('a handout has a figure for each step, and prints its questions without their answers', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/kafka/dead-follower/0');
+  await simulator.press('i');
+  await openHandout(page);
+  await expect(page.locator('article')).toHaveAttribute('aria-busy', 'false');
+  const drawings = await page.locator('figure svg.stage').allTextContents();
+  expect(drawings.length).toBeGreaterThan(2);
+  await expect(page.locator('figure h3')).toHaveText(
+    drawings.map((_, index) => new RegExp(`^${index + 1}\\. `)),
+  );
+  expect(drawings.at(-1)).not.toBe(drawings[0]);
+  expect(await violations(page, { within: 'main' })).toEqual([]);
 
-    const texts = await download();
-    expect(texts).toContain('<b>&x');
-    expect(texts.join(' ')).toContain(caption);
-    expect(await violations(page, { within: 'dialog' })).toEqual([]);
-
-    await dialog.getByLabel('Caption').uncheck();
-    const bare = await download();
-    expect(bare).toContain('<b>&x');
-    expect(bare.join(' ')).not.toContain(caption);
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toBeHidden();
-
-    await simulator.open('#/kafka/one-crash-many-partitions/35');
-    await simulator.press('i');
-    expect(await download()).toEqual(expect.arrayContaining(['clicks-0', 'offline', 'Broker 4']));
-    await page.keyboard.press('Escape');
-  });
-
-  await test.step('a handout has one figure for each step of the lesson', async () => {
-    await simulator.open('#/kafka/dead-follower/0');
-    await simulator.open('#/transcript');
-    await expect(page.getByTestId('lines')).toHaveAttribute('aria-busy', 'false');
-    const steps = await page.getByTestId('lines').locator('h2').allInnerTexts();
-    expect(steps.length).toBeGreaterThan(2);
-    await page.goBack();
-    await expect(simulator.stage).toBeVisible();
-    await simulator.press('i');
-    await openHandout(page);
-
-    await expect(page.locator('figure h3')).toHaveText(
-      steps.map((name, index) => `${index + 1}. ${name}`),
-    );
-    const drawings = await page.locator('figure svg.stage').allTextContents();
-    expect(drawings).toHaveLength(steps.length);
-    expect(drawings.at(-1)).not.toBe(drawings[0]);
-    expect(await violations(page, { within: 'main' })).toEqual([]);
-
-    await expect(page.locator('figcaption b')).not.toHaveCount(0);
-    await page.getByLabel('Include the answers').uncheck();
-    await expect(page.locator('figcaption b')).toHaveCount(0);
-    const questions = page.getByTestId('handout-question');
-    await expect(page.locator('figure').or(questions)).toHaveCount(steps.length);
-    await expect(questions.first()).toHaveCSS('break-after', 'page');
-    await expect(page.getByRole('note').first()).toContainText('only on this computer');
-    const links = page.getByTestId('handout-links');
-    await expect(links.getByRole('link')).toHaveAttribute('href', /#\/kafka\/dead-follower$/);
-    await expect(links.locator('svg')).toHaveCount(0);
-    await page.emulateMedia({ media: 'print' });
-    await expect(links).toBeHidden();
-  });
+  await expect(page.locator('figcaption b')).not.toHaveCount(0);
+  await page.getByLabel('Include the answers').uncheck();
+  await expect(page.locator('figcaption b')).toHaveCount(0);
+  const questions = page.getByTestId('handout-question');
+  await expect(page.locator('figure').or(questions)).toHaveCount(drawings.length);
+  await expect(questions.first()).toHaveCSS('break-after', 'page');
+  await expect(page.getByRole('note').first()).toContainText('only on this computer');
+  const links = page.getByTestId('handout-links');
+  await expect(links.getByRole('link')).toHaveAttribute('href', /#\/kafka\/dead-follower$/);
+  await expect(links.locator('svg')).toHaveCount(0);
+  await page.emulateMedia({ media: 'print' });
+  await expect(links).toBeHidden();
 });

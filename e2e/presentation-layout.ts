@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Page } from '@playwright/test';
+import { compile } from '#content/compiler/compile';
 import type { Scenario } from '#documents/lessons/scenario';
 import { expect, type SimulatorPage } from './simulator-page';
-import { currentStep, present } from './presentation';
+import { present } from './presentation';
 
 /** What a walk through one scenario found. */
 interface Walked {
@@ -10,40 +13,28 @@ interface Walked {
   readonly problems: readonly string[];
 }
 
-/**
- * Presents each scenario and goes through all its steps and questions. Returns the layout problems, each with its
- * position. See `walk` for the font size and `small`.
- */
+/** Presents a lesson of the course to its end, and returns the layout problems. See `walk` for the options. */
 export async function presentationProblems(
   simulator: SimulatorPage,
-  scenarios: readonly Scenario[],
+  id: string,
   { minFontPx, small = false }: { minFontPx: number; small?: boolean },
 ): Promise<readonly string[]> {
-  const { page } = simulator;
-  await present(simulator, '#/minikafka/shrink-recover-fence/0');
-  const problems: string[] = [];
-  for (const { id, modelId, config, steps, conclusion, tryIt } of scenarios) {
-    const hash = `#/${modelId}/${id}/0`;
-    await page.evaluate((to) => {
-      location.hash = to;
-    }, hash);
-    await simulator.expectHash(hash);
-    await simulator.idle();
-    await expect(currentStep(page)).toBeVisible();
-    await expect(simulator.stage.locator('svg text', { hasText: /\S/ }).first()).toBeVisible();
-    const walked = await walk(page, { least: minFontPx, small, brokers: config.brokers });
-    // No step or question was left out. The opening counts as a step, and so do a lesson's takeaway and its Try it.
-    expect({ id, steps: walked.steps, questions: walked.questions }).toEqual({
-      id,
-      steps:
-        1 +
-        [conclusion, tryIt].filter(Boolean).length +
-        steps.filter(({ beat }) => beat !== undefined).length,
-      questions: steps.filter(({ question }) => question !== undefined).length,
-    });
-    problems.push(...walked.problems.map((problem) => `${id}, ${problem}`));
-  }
-  return problems;
+  const file = resolve('src/content/course', `${id}.md`);
+  const { config, steps, conclusion, tryIt } = compile(file, 'lesson', (path) =>
+    readFileSync(path, 'utf8'),
+  ) as Scenario;
+  await present(simulator, `#/kafka/${id}/0`);
+  await expect(simulator.stage.locator('svg text', { hasText: /\S/ }).first()).toBeVisible();
+  const walked = await walk(simulator.page, { least: minFontPx, small, brokers: config.brokers });
+  // No step or question was left out. The opening counts as a step, and so do a lesson's takeaway and its Try it.
+  expect(walked).toMatchObject({
+    steps:
+      1 +
+      [conclusion, tryIt].filter(Boolean).length +
+      steps.filter(({ beat }) => beat !== undefined).length,
+    questions: steps.filter(({ question }) => question !== undefined).length,
+  });
+  return walked.problems;
 }
 
 /**

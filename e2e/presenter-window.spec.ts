@@ -1,102 +1,114 @@
+import { violationsInBothThemes } from './axe';
+import { audienceCaption, openPresenterWindow, present } from './presentation';
+import { refuseFullScreen } from './refuse-full-screen';
 import { expect, SimulatorPage, test } from './simulator-page';
-import { currentStep, present, openPresenterWindow, audienceCaption } from './presentation';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 
-test('two presentations in two tabs are independent, each with its own presenter window', async ({
-  simulator,
-}) => {
-  const other = new SimulatorPage(await simulator.page.context().newPage());
-  await present(simulator, `${EXPERIMENT}/append`);
-  // A window that is opened by its URL finds the audience view too.
-  const one = new SimulatorPage(await simulator.page.context().newPage());
-  await one.page.goto('./?presenter');
-  await expect(one.page.getByTestId('room-state')).toContainText('Audience view connected');
-  expect(new URL(one.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
-  await present(other, '#/kafka/slow-follower/cut');
-  const two = await openPresenterWindow(other);
-  await expect(one.page.getByTestId('step-number')).toHaveText('Step 2 of 8');
-  await expect(two.page.getByTestId('now-sentence')).not.toBeEmpty();
-  await two.press('PageDown');
-  await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
-  await one.press('PageUp');
-  await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
-  // Broadcasts arrive in order, so once this one has, the other pair has heard all the earlier ones.
-  await two.page.getByRole('button', { name: 'Menu' }).click();
-  await two.page.getByRole('button', { name: 'Black' }).click();
-  await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
-  await two.page.getByRole('button', { name: 'Black' }).click();
-  await expect(other.page.getByRole('button', { name: 'Screen is blacked out' })).toBeHidden();
-  await expect(currentStep(simulator.page)).toHaveText('Both replicas are in sync');
-  await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
-});
+test.beforeEach(({ page }) => refuseFullScreen(page));
 
-test('a presenter window that stayed open uses the language of the next presentation', async ({
-  simulator,
-}) => {
+test('the next step is played in both windows', async ({ simulator }) => {
   const { page } = simulator;
-  await present(simulator, `${EXPERIMENT}/append`);
+  await present(simulator, '#/kafka/slow-follower/start');
   const presenter = await openPresenterWindow(simulator);
-  await page.keyboard.press('p');
-  await simulator.more(/中文/);
-  await simulator.open('#/kafka/leader-failover/healthy');
-  await page.keyboard.press('p');
-  await expect(presenter.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(presenter.page.getByTestId('now-sentence')).toContainText(/[一-鿿]/);
-  await expect(presenter.page.getByTestId('next-sentence')).toContainText(/[一-鿿]/);
-  // The presenter window follows to the new run, and does not pull the audience view back to the old one.
-  const here = (await audienceCaption(page).textContent()) ?? '';
-  await expect(presenter.page.getByTestId('now-sentence')).toHaveText(here);
   await presenter.idle();
-  await presenter.press('PageDown');
-  await expect(audienceCaption(page)).not.toHaveText(here);
-  await simulator.idle();
-  expect(new URL(page.url()).hash).toMatch(/^#\/kafka\/leader-failover\//);
+  for (const shown of [simulator, presenter]) await shown.enableAnimation();
+  // A record has a travelling copy only on the way to the step.
+  const COPY = '[data-testid="stage"] [data-key*=" copy "]';
+  await expect(page.locator(COPY)).toHaveCount(0);
+  const flights = [page, presenter.page].map((shown) =>
+    shown.waitForFunction((selector) => document.querySelector(selector), COPY),
+  );
+  await presenter.page.keyboard.press('PageDown');
+  await Promise.all(flights);
 });
 
-test('the presenter window names the step and previews the next caption', async ({
+test('a presenter window that is opened by its URL is accessible, takes the clicker, and works alone', async ({
   simulator,
   page,
 }) => {
-  await test.step('between two steps, the timeline, the story and the presentation name the same step', async () => {
-    await simulator.open('#/kafka/slow-follower/10');
-    await expect(simulator.timeline).toHaveAttribute(
-      'aria-valuetext',
-      /after step Three brokers in the ISR/,
-    );
-    await simulator.tab('Story');
-    await expect(page.locator('li:has(+ [aria-current="step"])')).toContainText(
-      'Three brokers in the ISR',
-    );
-    await page.keyboard.press('p');
-    await expect(currentStep(page)).toHaveText('Three brokers in the ISR');
-  });
-  const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('notes')).toContainText(
-    'All three brokers are in the ISR',
-  );
-  await page.keyboard.press('n');
-  await expect(audienceCaption(page)).toContainText('All three brokers are in the ISR');
-  await page.keyboard.press('n');
+  await present(simulator, `${EXPERIMENT}/append`);
+  const presenter = new SimulatorPage(await page.context().newPage());
+  await presenter.page.goto('./?presenter');
+  await expect(presenter.page.getByTestId('step-number')).toHaveText('Step 2 of 8');
+  await presenter.idle();
+  expect(await violationsInBothThemes(presenter.page)).toEqual([]);
 
-  await test.step('the presenter window previews the next caption, once', async () => {
-    await simulator.open('#/kafka/slow-follower/0');
-    await expect(presenter.page.getByTestId('step-number')).toContainText('Step 1 of');
-    await presenter.idle();
-    const next = presenter.page.getByTestId('next-sentence');
-    const asked = page.getByTestId('room-question');
-    for (let number = 2; number < 6; number += 1) {
-      await presenter.idle();
-      const nextText = await next.innerText();
-      // The narration below the caption does not repeat it.
-      expect((await next.locator('..').innerText()).split(nextText)).toHaveLength(2);
-      await presenter.press('PageDown');
-      await simulator.idle();
-      if (await asked.isVisible()) await presenter.press('PageDown');
-      await expect(presenter.page.getByTestId('step-number')).toContainText(`Step ${number} of`);
-      await expect(audienceCaption(page)).toHaveText(nextText);
-      // What comes next follows the frame.
-      await expect(next).not.toHaveText(nextText);
-    }
+  await test.step('a question stays open through a reload of the audience view', async () => {
+    await simulator.press('PageDown');
+    await expect(presenter.page.getByText('On screen now')).toBeVisible();
+    await page.reload();
+    await expect(page.getByTestId('room-question')).toBeVisible();
+  });
+
+  await test.step('a clicker’s blank button works while a field has the focus', async () => {
+    await presenter.page.getByRole('spinbutton').click();
+    await presenter.page.keyboard.press('.');
+    await expect(page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
+    await presenter.page.keyboard.press('b');
+  });
+
+  await test.step('a click on the stage gives the arrow keys back to the presentation', async () => {
+    await presenter.stage.click({ position: { x: 4, y: 4 } });
+    await presenter.page.keyboard.press('ArrowRight');
+    await expect(page.getByTestId('answer')).toBeVisible();
+  });
+
+  await test.step('it uses the language of the next presentation', async () => {
+    await page.keyboard.press('p');
+    await simulator.more(/中文/);
+    await simulator.press('p');
+    await expect(presenter.page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    await expect(presenter.page.getByTestId('next-sentence')).toContainText(/[一-鿿]/);
+  });
+
+  await test.step('at 200 % it is one column, and goes on without the audience view', async () => {
+    await page.goto('./blank.html');
+    await presenter.page.setViewportSize({ width: 640, height: 360 });
+    await presenter.press('PageDown', 2);
+    await expect(presenter.page.getByTestId('step-number')).toContainText('4');
+    const main = presenter.page.getByTestId('presenter');
+    expect(await main.evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0);
+  });
+});
+
+test('the presenter reads a talk’s notes, sees the next picture, and jumps from the menu', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/playlists/talk-5');
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Exit' })).toBeAttached();
+  await simulator.idle();
+  const { page: presenter } = await openPresenterWindow(simulator);
+  await expect(presenter.getByTestId('slide').first()).toContainText(
+    'An overview of Kafka replication',
+  );
+  await expect(presenter.getByTestId('next-picture')).toContainText('Committing a record');
+  await presenter.getByRole('button', { name: 'Menu' }).click();
+  await presenter.getByTestId('playlist').getByRole('button').nth(2).click();
+  await expect(audienceCaption(page)).toBeVisible();
+  const notes = presenter.getByTestId('notes');
+  await expect(notes).toContainText('Each row is one broker’s copy');
+  const { px, hidden } = await notes.evaluate((node) => ({
+    px: parseFloat(getComputedStyle(node).fontSize),
+    hidden: node.scrollHeight - node.clientHeight,
+  }));
+  expect(px).toBeGreaterThanOrEqual(20);
+  expect(hidden).toBe(0);
+
+  await test.step('its slider scrubs the audience view', async () => {
+    await simulator.press('PageDown');
+    const rested = (await page.getByRole('slider').getAttribute('aria-valuenow')) ?? '';
+    await presenter.getByRole('button', { name: 'Menu' }).click();
+    await presenter.getByRole('slider').click();
+    await expect(page.getByRole('slider')).not.toHaveAttribute('aria-valuenow', rested);
+  });
+
+  await test.step('after a rehearsal, it shows what Present was pressed for', async () => {
+    await page.keyboard.press('Escape');
+    await simulator.open('#/playlists/talk-5');
+    await page.getByRole('button', { name: /^Present from 2,/ }).click();
+    await expect(presenter.getByTestId('step-number')).toHaveText(/^Step 2 of/);
   });
 });

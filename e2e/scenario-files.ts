@@ -17,10 +17,6 @@ function allScenarios(): readonly Scenario[] {
     );
 }
 
-export function scenariosOfModel(modelId: string): readonly Scenario[] {
-  return allScenarios().filter((scenario) => scenario.modelId === modelId);
-}
-
 /** The scenarios are dealt into parts, one test each, so that a long pass keeps all workers busy. */
 export const PARTS = Array.from({ length: 16 }, (_, index) => index + 1);
 

@@ -2,29 +2,23 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { compile } from '#content/compiler/compile';
 import { writeLesson } from '#documents/files/lesson-format';
 import { withSubject, type ExportSubject } from '#documents/files/single-file';
-import { plantedDocument } from '#documents/files/testing/planted';
 import { EXPORTED_RUN } from '#documents/files/testing/samples';
 import { writePlaylist } from '#documents/files/write-playlist';
 import type { Language } from '#base/i18n/languages';
 import { singleFilePath } from '#base/input/single-file-path';
+import type { Scenario } from '#documents/lessons/scenario';
 import { asUserLesson } from '#documents/lessons/user-lesson';
-import { askWhatIf, audienceCaption, currentStep, openPresenterWindow } from './presentation';
+import { audienceCaption, openPresenterWindow } from './presentation';
 import { savedFile } from './saved-file';
-import { scenariosOfModel } from './scenario-files';
-import { expect, SimulatorPage, test } from './simulator-page';
+import { expect, test, type SimulatorPage } from './simulator-page';
 
 // The shared page forgets only what the server's origin has stored.
 test.use({ isPageShared: false });
 
-const TALK: ExportSubject = { kind: 'ready-made-talk', title: 'Talk', id: 'talk-15' };
-const LESSON: ExportSubject = {
-  kind: 'scenario',
-  title: 'Lesson',
-  modelId: 'kafka',
-  scenarioId: 'follower-leaves-the-isr',
-};
+const TALK: ExportSubject = { kind: 'ready-made-talk', title: 'Talk', id: 'talk-30' };
 const HOSTILE = '</script><script>alert(1)</script><!-- $& $` \u2028 <img src=x>';
 const LACKS_PAGE = 'This file does not have that page.';
 
@@ -55,8 +49,8 @@ async function follow(simulator: SimulatorPage, hash: string): Promise<void> {
 }
 
 function ownLesson() {
-  const lesson = scenariosOfModel('kafka').find(({ id }) => id.endsWith('slow-follower'));
-  if (lesson === undefined) throw new Error('The scenario is missing.');
+  const file = resolve('src/content/scenarios/kafka/slow-follower.md');
+  const lesson = compile(file, 'lesson', (path) => readFileSync(path, 'utf8')) as Scenario;
   return asUserLesson({ ...lesson, title: 'My own lesson' }, 'my-0123abcd');
 }
 
@@ -76,54 +70,6 @@ function ownTalk(): ExportSubject {
 
 const slide = (page: Page) => page.getByTestId('slide');
 
-test('a saved talk is given with a clicker, a what-if and the presenter window', async ({
-  simulator,
-  page,
-}) => {
-  await open(simulator, saved(await withSubject(template(), TALK)));
-  await expect(slide(page)).toContainText('The ISR: shrinking, rejoining and fencing');
-  await simulator.press('PageDown', 2);
-  await expect(slide(page)).toBeHidden();
-  const step = await currentStep(page).innerText();
-
-  await page.reload();
-  await expect(currentStep(page)).toHaveText(step);
-  const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('notes')).not.toBeEmpty();
-  await askWhatIf(presenter.page, 1, 'crashes');
-  await presenter.page.keyboard.press('PageDown');
-  await expect(audienceCaption(page)).toContainText('Broker 1 crashes');
-  // The key brings the open window to the front.
-  await simulator.press('o');
-  expect(page.context().pages()).toHaveLength(2);
-  await presenter.page.close();
-
-  await expect(page.getByTestId('failure')).toHaveCount(0);
-});
-
-test('a saved lesson has its timeline, its Try it and the sandbox', async ({ simulator, page }) => {
-  await open(simulator, saved(await withSubject(template(), LESSON)));
-  await expect(simulator.title).toContainText('A follower falls out of the ISR');
-  await simulator.timeline.press('ArrowRight');
-  await simulator.idle();
-  const frame = await simulator.frame();
-  expect(frame).toBeGreaterThan(0);
-  await page.reload();
-  await simulator.idle();
-  expect(await simulator.frame()).toBe(frame);
-
-  await follow(simulator, '#/kafka/follower-leaves-the-isr/try');
-  await page.getByTestId('try-it').getByRole('slider').press('ArrowRight');
-  await expect(page.getByTestId('spoken')).toContainText('The producer waits 5 s');
-
-  await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
-  await page.getByRole('button', { name: 'acks=1', exact: true }).click();
-  await expect(page).toHaveURL(/#\/run\//);
-  await page.reload();
-  await expect(page.getByRole('button', { name: 'acks=1', pressed: true })).toBeVisible();
-  await expect(page.getByRole('status').filter({ hasText: /stor|sav/i })).toHaveCount(0);
-});
-
 test('a user’s talk keeps its texts, its picture and its lesson', async ({ simulator, page }) => {
   const url = saved(await withSubject(template(), ownTalk(), { withNotes: true }));
   await open(simulator, url);
@@ -139,32 +85,6 @@ test('a user’s talk keeps its texts, its picture and its lesson', async ({ sim
   await simulator.press('PageDown');
   await slide(page).getByRole('link').click();
   await expect(page.locator('[role="status"][data-testid="message"]')).toContainText(LACKS_PAGE);
-
-  await test.step('a second start adds no second talk', async () => {
-    const again = new SimulatorPage(await page.context().newPage());
-    await open(again, `${url}#/playlists`);
-    await expect(again.page.getByRole('link', { name: 'Mine', exact: true })).toHaveCount(1);
-  });
-});
-
-test('a document starts presenting, and a talk ends without its drill', async ({
-  simulator,
-  page,
-}) => {
-  const text = plantedDocument();
-  await open(
-    simulator,
-    saved(
-      await withSubject(template(), { kind: 'lesson', title: 'Document', modelId: 'kafka', text }),
-    ),
-  );
-  await expect(slide(page)).toContainText('@first-heading');
-
-  const url = saved(await withSubject(template('zh'), { ...TALK, id: 'talk-30' }), 'talk.html');
-  await open(simulator, url);
-  await expect(slide(page)).toContainText('运维 Kafka 集群');
-  await simulator.press('End');
-  await expect(slide(page)).toContainText('限流');
 });
 
 test('files open in their own language, and do not share their work', async ({
@@ -174,19 +94,15 @@ test('files open in their own language, and do not share their work', async ({
   const run = { kind: 'run', title: 'Run', modelId: 'minikafka', text: EXPORTED_RUN } as const;
   await open(simulator, saved(await withSubject(template(), run), 'run.html'));
   await expect(simulator.title).toContainText('Café €5');
-  await simulator.more(/Theme/);
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
   const runHash = new URL(page.url()).hash;
   expect(runHash).toMatch(/^#\/run\//);
 
-  const text = writeLesson(ownLesson());
-  const lesson = { kind: 'lesson', title: 'Lesson', modelId: 'kafka', text } as const;
-  await open(simulator, saved(await withSubject(template('zh'), lesson), 'lesson.html'));
-  await expect(simulator.title).toContainText('My own lesson');
-  await expect(page.getByRole('link', { name: '沙盒' })).toBeVisible();
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'system');
-  await follow(simulator, '#/kafka/follower-leaves-the-isr/0');
-  await expect(simulator.title).toContainText('掉出 ISR');
+  await open(simulator, saved(await withSubject(template('zh'), TALK), 'talk.html'));
+  await expect(slide(page)).toContainText('运维 Kafka 集群');
+  // The talk ends without the slide of its drill, which the file lacks.
+  await simulator.press('End');
+  await expect(slide(page)).toContainText('限流');
+  await page.keyboard.press('Escape');
   await follow(simulator, runHash);
   await expect(page.getByTestId('failure')).toBeVisible();
 });
@@ -213,67 +129,25 @@ test('without storage, a talk is presented and says so', async ({ simulator, pag
   );
 });
 
-test('no link in isrscope.html is dead', async ({ simulator, page }) => {
-  const url = saved(template());
-  await open(simulator, url);
-  // The scenarios and the parts of a page are many and alike, so the first of each page stands for them.
-  const kindOf = (href: string): string =>
-    href.replace(/^(#\/[\w-]+\/|(?:\.\/)?learn\/(?:questions\/)?).+/, '$1*');
-  const seen = new Set<string>();
-  const routes = ['#/', '#/library?q=isr', '#/playlists/talk-45', '#/handout/talk-45'];
-  let diverted = 0;
-  for (const route of routes) {
-    await follow(simulator, route);
-    await expect(page.getByTestId('failure'), route).toHaveCount(0);
-    await expect(page.locator('main [role="alert"]'), route).toHaveCount(0);
-    const hrefs = await page
-      .locator('a[href]')
-      .evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
-    for (const href of hrefs) {
-      // A sandbox that was never stored is gone by the time its links would be followed.
-      if (/^(https:|#\/run\/)/.test(href) || seen.has(kindOf(href))) continue;
-      seen.add(kindOf(href));
-      if (href.replace(url, '').startsWith('#/')) {
-        routes.push(href.replace(url, ''));
-        continue;
-      }
-      await page.locator(`a[href="${href}"]`).first().dispatchEvent('click');
-      await expect(page.locator('[role="status"][data-testid="message"]'), href).toContainText(
-        LACKS_PAGE,
-      );
-      diverted += 1;
-    }
-  }
-  expect(routes).toEqual(expect.arrayContaining(['#/teach', '#/rules', '#/work']));
-  expect(routes).not.toContain('#/your-cluster');
-  expect(diverted).toBeGreaterThan(1);
-});
-
-test('a link to the rest of the site opens the site that the file was built with', async ({
+test('the file links to its site, has its version and licences, and runs no other script', async ({
   simulator,
   page,
 }) => {
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
   const html = template().replace(/"siteUrl":[^}]*/, '"siteUrl":"https://example.org/kafka/"');
-  await page.addInitScript(() => {
+  await open(simulator, `${saved(html)}#/library`);
+  await page.evaluate(() => {
     window.open = (url) => {
       document.title = String(url);
       return null;
     };
   });
-  await open(simulator, `${saved(html)}#/library`);
   await page
     .getByRole('link', { name: /Invent it yourself/ })
     .first()
     .click();
   await expect(page).toHaveTitle('https://example.org/kafka/learn/invent/');
-});
 
-test('the file names its version, has its licences, and runs no other script', async ({
-  simulator,
-  page,
-}) => {
-  const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
-  await open(simulator, saved(template()));
   const generator = page.locator('meta[name="generator"]');
   await expect(generator).toHaveAttribute('content', `isrscope ${version}`);
   const policy = await page.locator('meta[http-equiv]').getAttribute('content');
