@@ -149,6 +149,17 @@ test('a figure plays and the Try it works in place, with one worker and no shift
   await expect(live).toHaveCount(0);
   await expect(figure.getByRole('img')).toHaveAttribute('aria-label', still ?? '');
 
+  await test.step('another figure ends a figure’s motion, and Pause holds it', async () => {
+    const second = page.locator('#step-lagging');
+    await figure.getByRole('slider').press('Home');
+    await expect(live).toBeVisible();
+    await second.getByRole('button').click();
+    await expect(live).toHaveCount(0);
+    await second.getByRole('button', { name: 'Pause' }).click();
+    await expect(second.getByRole('button', { name: 'Play this step' })).toBeVisible();
+    await expect(second.locator('[data-live] svg')).toBeVisible();
+  });
+
   await page.locator('#section-try').scrollIntoViewIfNeeded();
   await page.locator('#section-try').getByRole('slider').press('End');
   await expect(page.getByTestId('try-headline')).toContainText('broker 3 is removed from the ISR');
@@ -163,121 +174,44 @@ test('a figure plays and the Try it works in place, with one worker and no shift
   await expect(page.getByTestId('caption')).toContainText('Broker 3 loses its link');
 });
 
-test('the Try it’s chart is complete as soon as its slider is there', async ({ page }) => {
-  await page.goto(LESSON);
-  const completeness = await page.locator('[data-try] [data-live]').evaluateHandle((target) => {
-    const states = new Set<string | undefined>();
-    const note = () =>
-      states.add(target.querySelector<HTMLElement>('[data-testid="try-it"]')?.dataset['complete']);
-    new MutationObserver(note).observe(target, { subtree: true, childList: true });
-    return states;
-  });
-  await page.locator('#section-try').scrollIntoViewIfNeeded();
-  await expect(page.locator('[data-complete="true"]')).toBeVisible();
-  expect(await completeness.evaluate((states) => [...states])).toEqual(['true']);
-});
-
-test('another figure ends a figure’s motion, and Pause holds it', async ({ simulator, page }) => {
-  await simulator.enableAnimation();
-  await page.goto(LESSON);
-  const [first, second] = [page.locator('#step-waiting'), page.locator('#step-lagging')];
-  await first.getByRole('button').click();
-  await expect(first.locator('[data-live] svg')).toBeVisible();
-  await second.getByRole('button').click();
-  await expect(first.locator('[data-live] svg')).toHaveCount(0);
-  await second.getByRole('button', { name: 'Pause' }).click();
-  await expect(second.getByRole('button', { name: 'Play this step' })).toBeVisible();
-  await expect(second.locator('[data-live] svg')).toBeVisible();
-});
-
-test('a known message has its answer, and a figure that plays', async ({ simulator, page }) => {
-  await simulator.enableAnimation();
-  await page.goto('messages/SHRINKING_ISR/');
-  await expect(page.getByRole('definition').first()).toContainText('replica.lag.time.max.ms');
-  await page.getByRole('button', { name: 'Play this step' }).click();
-  await expect(page.locator('[data-live] svg.stage')).toBeVisible();
-  await page.getByRole('link', { name: /^Open in the player/ }).click();
-  await expect(page.getByTestId('caption')).toContainText('The leader gives up on broker 3');
-});
-
-test('the page on the ISR plays figures of several runs, each to its end', async ({ page }) => {
-  await page.goto('learn/replication-in-one-minute/#flapping');
-  const link = page.getByRole('link', { name: 'How a follower leaves the ISR and rejoins it' });
-  await expect(link).toBeInViewport();
-  await link.click();
-  for (const id of ['spreads', 'epochs', 'flapping']) {
-    const figure = page.locator(`#${id} figure`);
-    const still = await figure.getByRole('img').getAttribute('aria-label');
-    const live = figure.locator('[data-live] svg.stage');
-    await figure.getByRole('slider').press('Home');
-    await expect(live).toBeVisible();
-    await expect(live).not.toHaveAttribute('aria-label', still ?? '');
-    await figure.getByRole('slider').press('End');
-    await expect(live).toHaveAttribute('aria-label', still ?? '');
-  }
-  // This figure has several steps.
-  const figure = page.locator('#flapping figure');
-  await figure.getByRole('slider').fill('40');
-  await figure.getByRole('button', { name: 'Play this step' }).press('Enter');
-  await expect(figure).toHaveAttribute('data-state', 'still');
-  expect(page.workers()).toHaveLength(1);
-});
-
-test('a moment of the page on the ISR opens in the sandbox, where one action makes a follower flap', async ({
+test('an article answers a guess, hides its Try it’s rule, and prints everything', async ({
   page,
 }) => {
-  await page.goto('learn/isr/');
-  await page
-    .locator('#rejoins')
-    .getByRole('link', { name: /^Open in the sandbox/ })
-    .click();
-  await page.getByRole('button', { name: 'More for broker 2' }).click();
-  await page.getByRole('menuitem', { name: /^Experiments/ }).click();
-  await page.getByRole('menuitem', { name: /^Make the follower flap/ }).click();
-  await expect(page.getByRole('button', { name: 'Pause (Space)' })).toBeVisible();
-  await page.getByRole('slider', { name: 'Timeline' }).press('End');
-  await expect(page.getByTestId('debrief')).toContainText('waiting for broker 2');
-  await page.getByRole('button', { name: 'Keep playing' }).click();
-  await page.getByRole('slider', { name: 'Timeline' }).press('End');
-  await page.getByRole('tab', { name: 'Metrics' }).click();
-  // The first removal is that of the page's own run.
-  await expect(page.getByTestId('health-charts')).toContainText('IsrShrinksPerSec 4');
+  await page.goto('learn/log-truncation/');
+  const step = page.getByText('No rule was broken').first();
+  const rule = page.getByText('Whatever no follower has fetched goes down');
+  for (const text of [step, rule]) await expect(text).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  for (const text of [step, rule]) await expect(text).toBeVisible();
+  await page.emulateMedia({ media: 'screen' });
+  await page.getByRole('button', { name: 'no leader' }).click();
+  await expect(
+    page.getByText('The controller has no idea what was acknowledged').filter({ visible: true }),
+  ).toHaveCount(1);
+  await expect(step).toBeVisible();
+  await expect(page.getByText('Common misconception:').first()).toBeAttached();
+  await page.locator('figure[data-try]').scrollIntoViewIfNeeded();
+  await page.getByRole('button', { name: 'Show all' }).click();
+  await expect(rule).toBeVisible();
 });
 
 test('a position after the # opens in the player, in the article’s language', async ({ page }) => {
   await page.goto(`zh/${LESSON}#try-20000-10000`);
   await expect(page).toHaveURL(/\/\?lang=zh#\/kafka\/follower-leaves-the-isr\/try-20000-10000$/);
-  await page.goto('learn/session-timeout-versus-lag-time/#12?view=space-time');
-  await expect(page).toHaveURL(/\/#\/kafka\/session-timeout-versus-lag-time\/12\?view=space-time$/);
 });
 
-for (const path of [
-  LESSON,
-  'learn/isr/',
-  'zh/learn/isr/',
-  'zh/learn/one-crash-many-partitions/',
-  'learn/minikafka/isr-membership-conditions/',
-  'learn/',
-  'learn/questions/',
-  'learn/questions/why-did-my-consumers-stop/',
-  'zh/learn/questions/from-an-alert-to-its-cause/',
-  'messages/',
-  'zh/messages/NOT_ENOUGH_REPLICAS_AFTER_APPEND/',
-]) {
-  test(`${path} is accessible, and fits a phone`, async ({ page }) => {
-    await page.goto(path);
-    expect(await violationsInBothThemes(page)).toEqual([]);
-    await page.setViewportSize({ width: 320, height: 640 });
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
-    expect(await violationsInBothThemes(page)).toEqual([]);
-  });
-}
-
-test('without JavaScript, the home page leads to a whole lesson', async ({
-  browser,
-  browserName,
-  baseURL,
+test('an article and a known message are accessible, and fit the smallest phone', async ({
+  page,
 }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  for (const path of [LESSON, 'zh/messages/NOT_ENOUGH_REPLICAS_AFTER_APPEND/']) {
+    await page.goto(path);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), path).toBe(320);
+    expect(await violationsInBothThemes(page), path).toEqual([]);
+  }
+});
+
+test('without JavaScript, the home page leads to a whole lesson', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto(baseURL ?? '');

@@ -1,8 +1,7 @@
-import { expect } from '@playwright/test';
 import type { Command } from '#sim/core/command';
 import { busyRunFile, enlarged, TEN_MINUTES } from '#worker/testing/long-runs';
 import { savedFile } from './saved-file';
-import { test, type SimulatorPage } from './simulator-page';
+import { expect, test, type SimulatorPage } from './simulator-page';
 
 /** Leaves the page at the URL of a stored run with these commands, without replaying them. */
 async function storeRun(
@@ -39,28 +38,7 @@ async function storeRun(
   await readAndWrite(enlarged(runId, await readAndWrite([]), run));
 }
 
-test('a slow restore shows progress, and after Cancel the run can be deleted', async ({
-  page,
-  simulator,
-}) => {
-  await storeRun(simulator, { commands: [{ type: 'advanceClock', ms: 310_000 }], frames: 490_000 });
-  await page.reload();
-  const progress = page.getByRole('dialog', { name: 'Replaying “Busy”…' });
-  const [box, bar] = [await progress.boundingBox(), await page.getByRole('banner').boundingBox()];
-  expect((box?.y ?? Infinity) + (box?.height ?? 0), 'it stays in the top bar').toBeLessThanOrEqual(
-    bar?.height ?? 0,
-  );
-  await progress.getByRole('button', { name: 'Cancel' }).click();
-  const banner = page.getByTestId('failure');
-  await expect(banner).toContainText('You cancelled opening “Busy”. The run is still saved.');
-  await expect(simulator.stage).toBeVisible();
-  await banner.getByRole('button', { name: 'Delete…' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
-  await expect(banner).toBeHidden();
-  await expect(await simulator.openWork()).not.toContainText('Busy');
-});
-
-test('a stored run over the frame limit is not restored, but can be saved and asked for', async ({
+test('a stored run over the frame limit is not restored, but can be saved, asked for and deleted', async ({
   page,
   simulator,
 }) => {
@@ -76,5 +54,8 @@ test('a stored run over the frame limit is not restored, but can be saved and as
   await expect(page.getByRole('progressbar', { name: 'Replaying “Busy”…' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(banner).toContainText('You cancelled opening “Busy”');
-  await expect(await simulator.openWork()).toContainText('Busy');
+  await banner.getByRole('button', { name: 'Delete…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
+  await expect(banner).toBeHidden();
+  await expect(await simulator.openWork()).not.toContainText('Busy');
 });

@@ -193,13 +193,6 @@ export class SimulatorPage {
     await this.idle();
   }
 
-  /** Opens the action menu of a mark on the stage and chooses Inspect. */
-  async inspect(mark: Locator): Promise<void> {
-    await mark.press('Enter');
-    await this.page.getByRole('menuitem', { name: 'Inspect' }).click();
-    await this.idle();
-  }
-
   /** Gives a command through its form; `fields` by label. */
   async command(name: string, fields: Readonly<Record<string, string>> = {}): Promise<void> {
     await this.page.keyboard.press('/');
