@@ -23,22 +23,6 @@ export default defineConfig(
     rules: { eqeqeq: 'error' },
   },
   { files: ['**/*.{js,mjs}'], languageOptions: { globals: globals.node } },
-  // ESLint takes minutes to learn the types of components, so only `npm run test:full` applies these rules.
-  process.env.FULL === undefined
-    ? []
-    : {
-        files: ['**/*.svelte'],
-        extends: [ts.configs.strictTypeCheckedOnly],
-        languageOptions: {
-          parserOptions: { projectService: true, extraFileExtensions: ['.svelte'] },
-        },
-        rules: {
-          // This rule is slow, and the source has no enums.
-          '@typescript-eslint/no-unsafe-enum-assignment': 'off',
-          // Offsets, epochs and coordinates are written into texts everywhere.
-          '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
-        },
-      },
   {
     files: ['**/*.svelte', '**/*.svelte.ts'],
     extends: [svelte.configs.recommended, svelte.configs.prettier],

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 
 export interface ReleasedScenario {
   readonly modelId: string;
@@ -154,7 +154,7 @@ export class ReleaseFolder<Shown> {
   }
 
   path(file: string): string {
-    return fileURLToPath(new URL(`data/${this.commit}/${file}`, import.meta.url));
+    return join(import.meta.dirname, 'data', this.commit, file);
   }
 
   text(file: string): string {

@@ -75,6 +75,6 @@ export class SharedPage {
 }
 
 /** A window in full screen cannot be resized. */
-export function isFullScreen(page: Page): Promise<boolean> {
+function isFullScreen(page: Page): Promise<boolean> {
   return page.evaluate(() => document.fullscreenElement !== null);
 }

@@ -43,12 +43,11 @@ export class SimulatorPage {
   /** Keeps the clock from starting after an action, for tests that give commands at exact times. Call it before `open`. */
   async stayPausedAfterActions(): Promise<void> {
     await this.page.addInitScript(() => {
-      // Firefox also runs this on its first, blank page.
-      if (origin !== 'null') localStorage.setItem('isrscope.playsAfterAction', 'off');
+      localStorage.setItem('isrscope.playsAfterAction', 'off');
     });
   }
 
-  /** Waits until nothing is loading or animating. That can be dozens of runs for a chart, so only the test's timeout applies. */
+  /** Waits until nothing is loading or animating. */
   async idle(): Promise<void> {
     await this.page.locator('[data-idle="true"]').waitFor();
   }
@@ -89,11 +88,6 @@ export class SimulatorPage {
   /** What the stage draws under a key, such as `head 2`. Drawn marks take no clicks; their targets have test ids. */
   drawn(key: string): Locator {
     return this.stage.locator(`[data-key="${key}"]`);
-  }
-
-  /** The drawn marks of one kind, such as `lag`. */
-  marks(name: string): Locator {
-    return this.stage.locator(`[data-mark="${name}"]`);
   }
 
   /** The Why panel. `tab('Why')` opens it. */
@@ -144,19 +138,6 @@ export class SimulatorPage {
     await this.idle();
   }
 
-  /** Goes to Learn, and returns it. */
-  async openLearn(): Promise<Locator> {
-    const learn = this.page.getByTestId('library');
-    if (!(await learn.isVisible())) {
-      const unfold = this.page.locator('header > button:first-child[aria-expanded="false"]');
-      if (await unfold.isVisible()) await unfold.click();
-      await this.page.locator('header nav a[href="#/library"]').click();
-    }
-    await expect(learn).toBeVisible();
-    await this.idle();
-    return learn;
-  }
-
   /** Goes to My work, and leaves the open run behind it. */
   async openWork(): Promise<Locator> {
     await this.page.getByTestId('more').click();
@@ -165,32 +146,6 @@ export class SimulatorPage {
     await expect(work).toBeVisible();
     await this.idle();
     return work;
-  }
-
-  /** Goes through Learn to the reference. */
-  async openReference(): Promise<Locator> {
-    await (await this.openLearn()).locator('a[href="#/reference"]').click();
-    const reference = this.page.getByTestId('reference');
-    await expect(reference).toBeVisible();
-    await this.idle();
-    return reference;
-  }
-
-  /** Goes to the reference, unfolds the lesson of a scenario and returns the scenario's link. */
-  async learnRow(scenarioId: string): Promise<Locator> {
-    const selector = `a[data-scenario="${scenarioId}"]`;
-    const learn = await this.openReference();
-    await learn.locator(selector).waitFor({ state: 'attached' });
-    const collapsed = learn.locator(`details:not([open]):has(${selector}) summary`);
-    if ((await collapsed.count()) > 0) await collapsed.click();
-    return learn.locator(selector);
-  }
-
-  /** Goes from Learn back to the open run. */
-  async leaveLearn(): Promise<void> {
-    await this.page.locator('header a.title').click();
-    await expect(this.stage).toBeVisible();
-    await this.idle();
   }
 
   /** Gives a command through its form; `fields` by label. */

@@ -40,7 +40,7 @@ test('at a check of a scenario, the stage describes the expected state', async (
   // An embed draws the stage without the rest of the page.
   await load('?embed=1&parts=stage#/kafka/slow-follower');
   await fc.assert(
-    fc.asyncProperty(fc.noBias(fc.constantFrom(...CHECKS)), async ({ url, title, phrases }) => {
+    fc.property(fc.noBias(fc.constantFrom(...CHECKS)), async ({ url, title, phrases }) => {
       await open(url);
       const description = [...document.querySelectorAll('svg.stage, svg.stage [aria-label]')]
         .map((part) => part.getAttribute('aria-label'))

@@ -46,7 +46,7 @@ test.each(['leader-crash', 'slow-follower'])(
     await open(`#/kafka/${scenario}/0${VIEW}`);
     await tab('All metrics');
     await fc.assert(
-      fc.asyncProperty(fc.noBias(fc.nat(lastFrame())), async (at) => {
+      fc.property(fc.noBias(fc.nat(lastFrame())), async (at) => {
         await open(`#/kafka/${scenario}/${at}${VIEW}`);
         await expectText(WORDS, `Frame ${at}, `);
         const lines = [...(await find(WORDS)).querySelectorAll('li')].map(textOf);

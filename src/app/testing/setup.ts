@@ -10,6 +10,12 @@ import './quiet-history';
 import { TOP_SPEED } from './timers';
 import { emptyProfile } from './window';
 
+// The page loads most of its parts when it needs them, but compiling them must not count against the limit of a wait.
+import.meta.glob(
+  ['../../{app,tools}/**/*.svelte', '../../sim/models/*/model.ts', '../../content/catalogue.ts'],
+  { eager: true },
+);
+
 /** There is no layout, so every element has the size of the stage in a laptop's window. */
 const SIZE = { width: 1280, height: 520 };
 

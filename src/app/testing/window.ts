@@ -2,9 +2,6 @@
 import { setTimeout as nextTask } from 'node:timers/promises';
 import { IDBFactory } from 'fake-indexeddb';
 import { mount, tick, unmount } from 'svelte';
-// The page loads the next two when it needs them, but compiling them must not count against the limit of a wait.
-import '#sim/models/kafka/model';
-import '../shell/InspectorPanel.svelte';
 import { vi } from 'vitest';
 import { waitUntil } from '#testing/wait-until';
 import { editing } from '../write/editor/editing.svelte';
