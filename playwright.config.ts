@@ -12,6 +12,8 @@ process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'] = '1';
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
 // The headless shell opens a page for half the CPU of the full browser, but it cannot show a window.
 const chromiumPath = findChromium({ headlessShell: !process.env['HEADED'] });
+// The recorder takes the same browser here. The package's test records with the full one.
+if (chromiumPath !== undefined) process.env['CHROMIUM_PATH'] = chromiumPath;
 const firefoxPath = findFirefox();
 const port = Number(process.env['PORT'] ?? 4183);
 const viewport = { width: 1280, height: 720 };
@@ -55,7 +57,9 @@ export default defineConfig({
   },
   projects: [
     { ...chromium, name: 'core', testDir: 'e2e/core' },
-    { ...chromium, name: 'chromium', testIgnore: 'e2e/{core,webkit}/*' },
+    // Its tests start the browser themselves. One at a time, because two displays can race for the same number.
+    // They come early, because they would leave the other workers idle at the end.
+    { name: 'webkit', testDir: 'e2e/webkit', workers: 1 },
     {
       name: 'firefox',
       testMatch: 'e2e/core/{playback,storage}.spec.ts',
@@ -80,8 +84,7 @@ export default defineConfig({
         },
       },
     },
-    // Its tests start the browser themselves. One at a time, because two displays can race for the same number.
-    { name: 'webkit', testDir: 'e2e/webkit', workers: 1 },
+    { ...chromium, name: 'chromium', testIgnore: 'e2e/{core,webkit}/*' },
   ],
   webServer: {
     // Without the last flag, Vite refuses to serve the tests while `npm start` is running.

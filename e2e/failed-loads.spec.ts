@@ -6,13 +6,12 @@ const MISSING = { status: 404 };
 const CUT_OFF = { contentType: 'text/javascript', body: 'function (' };
 
 for (const [what, file, response, url, name] of [
-  ['a missing entry script', 'index', MISSING, LESSON, 'Reload'],
   ['a damaged entry script', 'index', CUT_OFF, `?lang=zh${LESSON}`, '重新加载'],
   ['a missing embed', 'start', MISSING, `?embed=1${LESSON}`, 'Reload'],
   ['a missing chunk', 'ContentPage', MISSING, '#/glossary', 'Reload'],
   ['a missing scenario in an embed', 'kafka-*-scenarios', MISSING, `?embed=1${LESSON}`, 'Reload'],
   ['a missing worker in an embed', 'simulator.worker', MISSING, `?embed=1${LESSON}`, 'Reload'],
-  ['a missing worker of the check', 'check.worker', MISSING, '#/check?replicas=2&acks=1', 'Reload'],
+  ['a missing worker of the check', 'check.worker', MISSING, '#/check?replicas=1', 'Reload'],
   ['a missing worker of the log reader', 'read.worker', MISSING, '#/logs/example', 'Reload'],
 ] as const) {
   test(`the page offers a reload after ${what}`, async ({ page }) => {

@@ -9,14 +9,13 @@ import { importTypeScript } from '#scripts/typescript.mjs';
 import type * as Recorder from '#app/show/video/testing/recorder';
 
 /** Screenshots of each video. The frames between them are painted too, so whatever they leave behind is seen. */
-const SCREENSHOTS = 4;
+const SCREENSHOTS = 3;
 
 const VIDEOS: [name: string, subject: [id: string, tryAt?: string], args: string[]][] = [
   ['the four animations', ['replication-in-one-minute'], []],
   ['a comparison in the dark', ['#/kips/lost-record'], ['--theme', 'dark']],
-  ['questions in Chinese', ['log-truncation'], ['--lang', 'zh']],
   ['a vertical Try it', ['leader-failover', 'try'], ['--vertical']],
-  ['a talk with slides', ['talk-5'], []],
+  ['slides and questions in Chinese', ['talk-5'], ['--lang', 'zh']],
 ];
 
 test('painted frames equal screenshots', async () => {

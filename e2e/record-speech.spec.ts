@@ -109,9 +109,12 @@ test('recordings are named in the script, reported if missing, and read as peopl
     '--fps',
     '3',
   ];
-  expect((await record(out, [...args, '--script'])).text).toContain(
-    '\nstart.wav\nThe ISR is full.',
-  );
+  const items = [{ modelId: 'kafka', scenarioId: 'invent-copies-one', beat: 'outcome' }];
+  const talkWithFigure = saved('talk.json', { title: 'A talk', items });
+  const script = await record(out, [saved('writes.json', LESSON), talkWithFigure, '--script']);
+  expectSuccess(script);
+  expect(script.text).toMatch(/\bstart\.wav\nThe ISR is full\./);
+  expect(script.text.match(/^\S*\btitle\.wav$/gm)).toHaveLength(2);
   const tone = (seconds: number, ...options: string[]): Buffer =>
     run('ffmpeg', '-f', 'lavfi', '-i', `sine=d=${seconds}`, ...options);
   tone(3, '-ac', '2', '-ar', '96000', '-c:a', 'pcm_s24le', join(folder, 'title.wav'));
@@ -150,13 +153,6 @@ test('recordings are named in the script, reported if missing, and read as peopl
   expect(
     lines.map((line) => line.reduce((sum, { seconds }) => sum + seconds, 0).toFixed(1)),
   ).toEqual(['3.0', '2.0', '7.0', '2.0', '3.0']);
-});
-
-test('a talk with a figure of the essay has a script', async () => {
-  const items = [{ modelId: 'kafka', scenarioId: 'invent-copies-one', beat: 'outcome' }];
-  const result = await record(out, [saved('talk.json', { title: 'A talk', items }), '--script']);
-  expectSuccess(result);
-  expect(result.text).toMatch(/^\S*\btitle\.wav$/m);
 });
 
 test('a failing speech program is reported before any frame is rendered', async () => {

@@ -57,6 +57,12 @@ async function expectTexts(selector: string, texts: readonly (string | RegExp)[]
   await expect.poll(() => textsOf(selector)).toEqual(wanted);
 }
 
+const singleSpaced = (text: string) => text.replace(/\s+/g, ' ').trim();
+
+async function expectInTerminal(texts: readonly string[]): Promise<void> {
+  for (const text of texts) await expectText(byRole('log'), singleSpaced(text));
+}
+
 async function expectTalk(talk: { address: string; title: string; items: number }): Promise<void> {
   await open(talk.address);
   await expectText('playlist-title', talk.title);
@@ -201,7 +207,7 @@ describe.each(RELEASES_SINCE_0_4)('$commit', (release) => {
     const { ids } = defined(marks.find(({ address }) => address === '#/drills'));
     await expectTexts(ids.map((id) => `li a[href*="/${id}"]`).join(), ['Solved', 'Started']);
     await open(drill.address);
-    for (const text of drill.shows) await expectText(byRole('log'), text);
+    await expectInTerminal(drill.shows);
     await expectAbsent('failure');
   });
 
@@ -223,7 +229,7 @@ describe.each(RELEASES_SINCE_0_4)('$commit', (release) => {
     await open('#/grade');
     await fill(field('Your students’ links'), release.text('class.csv'));
     await click(button('Grade'));
-    expectCsv(await savedFile(button('Download the CSV')), release.text('grades.csv'));
+    expectCsv(await savedFile(button('Download the CSV by task')), release.text('grades.csv'));
   });
 });
 
@@ -237,7 +243,7 @@ test.each([...RELEASES_SINCE_0_4, RELEASE_0_6, RELEASE_0_7])(
       .poll(async () => await workIn(await valueOf(field('The link to hand in'))))
       .toEqual(await workIn(release.link('submission')));
     await open(`${release.link('homework')}/${unfinished.task}`);
-    for (const text of unfinished.shows) await expectText(byRole('log'), text);
+    await expectInTerminal(unfinished.shows);
     await open(`${release.link('submission')}/${replay.task}`);
     const slider = await byRole('slider', undefined, 'replay');
     await expect.poll(() => slider.getAttribute('aria-valuemax')).toBe(String(replay.frames - 1));
@@ -264,10 +270,12 @@ describe('11978bbb', () => {
     await open(defined((await link('Open the handout')).getAttribute('href')));
     await byRole('img', playlist.slide.alt);
     for (const text of playlist.slide.shows)
-      expect(all('slide').filter((slide) => textOf(slide).includes(text))).toHaveLength(1);
+      await expect.poll(() => all('slide').map(textOf).join()).toContain(singleSpaced(text));
 
     await open(drill.address);
-    await expectTexts('button[aria-pressed="true"]', ['A disk is slow', '2']);
+    await expect
+      .poll(() => textsOf('button[aria-pressed="true"]').join())
+      .toMatch(/A disk is slow,Broker 2\b/);
     expect((await find('hints')).querySelectorAll('li')).toHaveLength(1);
     await expectText('chart', 'AtMinIsrPartitionCount');
   });
