@@ -10,7 +10,7 @@ interface Left {
 }
 
 /** Where each page was left, for as long as the document lives. */
-const left = new Map<string, Left>();
+export const pagesLeft = new Map<string, Left>();
 /** Pages whose id names a comparison instead of an element. */
 const COMPARISONS: ReadonlySet<string> = new Set(['kips', 'versus', 'compare']);
 /** How long a page may take to become as high as it was. */
@@ -25,7 +25,7 @@ export function keepScrollPosition(place: Omit<ContentRoute, 'at'>): Attachment<
   return (scroller) => {
     document.title = tabTitle(contentTitle(place.page));
     // A link to a rule always shows that rule, wherever the last visit ended.
-    const known = place.page === 'rules' ? undefined : left.get(key);
+    const known = place.page === 'rules' ? undefined : pagesLeft.get(key);
     let link: string | null = null;
     const noteLink = (event: MouseEvent): void => {
       const target = event.target instanceof Element ? event.target.closest('a') : null;
@@ -56,11 +56,11 @@ export function keepScrollPosition(place: Omit<ContentRoute, 'at'>): Attachment<
     }, GROW_MS);
     if (!arrive()) watcher.observe(scroller, { childList: true, subtree: true });
     const noteTop = (): void => {
-      left.set(key, { top: scroller.scrollTop, link });
+      pagesLeft.set(key, { top: scroller.scrollTop, link });
     };
     scroller.addEventListener('scroll', noteTop, { passive: true });
     return () => {
-      left.set(key, { top: left.get(key)?.top ?? 0, link });
+      pagesLeft.set(key, { top: pagesLeft.get(key)?.top ?? 0, link });
       clearTimeout(timer);
       watcher.disconnect();
       scroller.removeEventListener('click', noteLink);

@@ -9,6 +9,7 @@ import { parseEmbedUrl } from '../show/embed/url';
 import { registerPageTools } from '../run/page-tool';
 import App from '../shell/App.svelte';
 import Embed from '../shell/embed/Embed.svelte';
+import { pagesLeft } from '../shell/keep-scroll-position';
 import { PAGE_TOOLS } from '../tools';
 import { savedWork } from '../ui/saved-work/store.svelte';
 import { InlineWorker } from './inline-worker';
@@ -104,6 +105,7 @@ async function close(): Promise<void> {
   clearTimers();
   for (const given of listeners.splice(0)) removeEventListener(...given);
   await savedWork.close();
+  pagesLeft.clear();
   for (const forget of onClose) forget();
   document.body.replaceChildren();
 }
