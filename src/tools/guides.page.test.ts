@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { inGuides } from '#testing/guides';
-import { open, textOf } from '#app/testing/user';
+import { alerts, open } from '#app/testing/user';
 import './logs/page/testing/forget-logs';
 
 /** A word in capitals, as in `#/run/ID`, stands for something of the reader's. */
@@ -11,10 +11,9 @@ const routes = inGuides(/(?<=[`"][^`"\s]*)#\/[^`"]*/g).filter(
 /** Follows a route in the open page, which is much cheaper than a new page for each. */
 async function problemsAt(route: string): Promise<readonly string[]> {
   await open(encodeURI(route));
-  const alerts = [...document.querySelectorAll('[role=alert]')].map(textOf).filter(Boolean);
   const [, part] = /^#\/(?:glossary|rules|questions|fidelity)\/([^/]+)/.exec(route) ?? [];
   const isMissing = part !== undefined && document.getElementById(part) === null;
-  return isMissing ? [...alerts, `The page has no part ${part}.`] : alerts;
+  return isMissing ? [...alerts(), `The page has no part ${part}.`] : alerts();
 }
 
 test('the guides show routes of scenarios and of pages', () => {

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { byRole, click, expectAbsent, expectText, find, link, open } from '../testing/user';
+import { click, expectAbsent, expectAlert, expectText, find, link, open } from '../testing/user';
 
 test('runs that never differ say so', async () => {
   await open('#/kips/paused-leader');
@@ -10,7 +10,7 @@ test('runs that never differ say so', async () => {
 
 test('an unknown comparison in the URL is explained', async () => {
   await open('#/kips/nothing');
-  await expectText(byRole('alert'), 'There is no comparison “nothing”');
+  await expectAlert('There is no comparison “nothing”');
   await click(link(/All changes/));
   await expectText('kips', 'Observed on real clusters');
 });

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { inGuides } from '#testing/guides';
 import { choose } from '../testing/choose';
 import {
+  alerts,
   button,
   byRole,
   click,
@@ -16,7 +17,6 @@ import {
   link,
   load,
   press,
-  textOf,
   valueOf,
 } from '../testing/user';
 
@@ -46,7 +46,7 @@ test('every embed that the guides show opens without a problem', async () => {
   for (const url of urls) {
     await load(url.replaceAll('&amp;', '&'));
     await find('stage');
-    expect([...document.querySelectorAll('[role=alert]')].map(textOf).join(''), url).toBe('');
+    expect(alerts(), url).toEqual([]);
   }
 });
 

@@ -9,8 +9,8 @@ import type { PlaylistItem } from '#documents/lessons/playlist';
 import {
   all,
   button,
-  byRole,
   click,
+  expectAlert,
   expectText,
   field,
   find,
@@ -77,7 +77,7 @@ test('Edit replaces a stored talk by a document, and the talk’s URL says where
   await click(button('Edit'));
   expect(await editedDocument(TITLE)).toContain(NOTE);
   await open(STORED);
-  await expectText(byRole('alert'), 'it is now in My lessons');
+  await expectAlert('it is now in My lessons');
 });
 
 test('an empty talk cannot be presented, but can be edited', async () => {
@@ -130,7 +130,7 @@ test('a playlist is saved as a file, deleted and opened again; a damaged one los
     ],
   ] as const) {
     await upload(field('Open a file'), 'talk.json', damaged);
-    await expect.poll(() => textOf(screen.getByRole('alert'))).toMatch(problem);
+    await expectAlert(problem);
   }
   await link(new RegExp(TITLE));
 });
@@ -153,7 +153,7 @@ test('a link opens a playlist, which is saved as a document; a damaged link says
   await click(button('Save in this browser'));
   expect(await editedDocument(TITLE)).toContain(NOTE);
   await load(url.slice(0, -10));
-  await expectText(byRole('alert'), 'The link is incomplete or damaged');
+  await expectAlert('The link is incomplete or damaged');
   await click(link('Go to my talks'));
   await link(new RegExp(TITLE));
 });

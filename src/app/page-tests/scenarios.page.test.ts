@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import type { Expectation } from '#documents/lessons/scenario';
 import { caseCount } from '#testing/random-cases';
-import { load, open, textOf } from '../testing/user';
+import { alerts, load, open } from '../testing/user';
 
 /** What the accessible description of the stage must contain if a scenario's check holds. */
 function expectedPhrases(expected: Expectation): readonly RegExp[] {
@@ -45,7 +45,7 @@ test('at a check of a scenario, the stage describes the expected state', async (
       const description = [...document.querySelectorAll('svg.stage, svg.stage [aria-label]')]
         .map((part) => part.getAttribute('aria-label'))
         .join('\n');
-      expect(textOf(document.querySelector('[role="alert"]'))).toBe('');
+      expect(alerts()).toEqual([]);
       expect(document.title).toContain(title);
       expect(phrases.filter((phrase) => !phrase.test(description))).toEqual([]);
     }),

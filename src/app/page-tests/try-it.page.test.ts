@@ -9,17 +9,18 @@ import {
   byRole,
   click,
   expectAbsent,
+  expectAlert,
   expectText,
   field,
   fill,
   find,
   frame,
   idle,
-  openWork,
   link,
   load,
   more,
   open,
+  openWork,
   pressOn,
   reload,
   sharedLink,
@@ -96,7 +97,7 @@ test.each([
   ['try-7000-5', 'no value “5”, only 10000, 20000'],
 ])('%s is explained', async (position, reason) => {
   await open(`${LESSON}/${position}`);
-  await expectText(byRole('alert'), reason);
+  await expectAlert(reason);
 });
 
 test('an embed has the slider, and links to its position', async () => {

@@ -90,6 +90,7 @@
     prefetched.every(({ settled }) => settled) &&
       (app.run.diagram.current !== 'space-time' || spaceTimeDiagram.settled),
   );
+  const isPlayingBack = $derived(player.playing && !player.isLive);
   const idle = $derived(
     !isStarting &&
       !session.isBusy &&
@@ -149,7 +150,7 @@
     const { hash } = router;
     const { run, index, moment } = session;
     const counts = !player.dragging && !savedWork.isLoading;
-    const isMoving = (player.playing && !player.isLive) || player.dragging;
+    const isMoving = isPlayingBack || player.dragging;
     // A goal is met only when playback has arrived at its frame.
     session.restsAt;
     untrack(() => {
@@ -228,7 +229,11 @@
 
 <svelte:window onkeydown={keydown} onclickcapture={beforeClick} onhashchange={hashchange} />
 
-<div class={['page', { reading: router.content !== null }]} data-idle={idle ? 'true' : undefined}>
+<div
+  class={['page', { reading: router.content !== null }]}
+  data-idle={idle ? 'true' : undefined}
+  data-playing={isPlayingBack ? 'true' : undefined}
+>
   {#if windowKind === 'audience' && isWatching()}
     <ChunkOutlet chunk={servedLesson}>
       {#snippet children({ default: ServedFile })}

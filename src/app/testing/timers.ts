@@ -1,4 +1,4 @@
-// The page's clock. It skips ahead while a test waits for an idle page, so that playback and delays take little real time.
+// The page's clock. It skips ahead while a test waits, so that playback and delays take little real time.
 import { vi } from 'vitest';
 
 /** Delays up to this many ms only debounce, and pass twenty times as fast. */

@@ -72,6 +72,17 @@ export async function expectText(part: Part, text: Name): Promise<void> {
   await expect.poll(() => textOf(typeof part === 'string' ? all(part)[0] : element)).toMatch(text);
 }
 
+/** The problems that the page announces. A long task announces its progress too, but only on a slow machine. */
+export function alerts(): string[] {
+  return [...document.querySelectorAll('[role=alert]:not(#progress-activity)')]
+    .map(textOf)
+    .filter(Boolean);
+}
+
+export async function expectAlert(text: Name): Promise<void> {
+  await expect.poll(() => alerts().join(' ')).toMatch(text);
+}
+
 export async function expectAbsent(testId: string): Promise<void> {
   await expect.poll(() => all(testId).length, { message: testId }).toBe(0);
 }

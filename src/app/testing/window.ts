@@ -18,13 +18,13 @@ import { clearTimers, trackTimers } from './timers';
 registerPageTools(PAGE_TOOLS);
 
 let mounted: object | null = null;
-/** How many actions are waiting for the page. The clock skips only between actions, so the next one finds the page as it was. */
+/** How many actions are waiting for the page. */
 let actions = 0;
 
-/** Only a screen's root element says that it is idle. A selector would search the whole page after every change. */
-function isIdle(): boolean {
+/** Only a screen's root element says that it is idle or playing. A selector would search the whole page after every change. */
+function pageIs(state: 'idle' | 'playing'): boolean {
   return [...document.body.children].some((part) =>
-    [part, ...part.children].some((root) => root.getAttribute('data-idle') === 'true'),
+    [part, ...part.children].some((root) => root.getAttribute(`data-${state}`) === 'true'),
   );
 }
 
@@ -48,7 +48,8 @@ export async function load(url: string, historyState: unknown = null): Promise<v
   history.replaceState(historyState, '', url.replace(/^(?=[#?]|$)/, '/'));
   // The new page must not hear the events of the old one.
   await nextTask();
-  trackTimers(() => actions === 0 && isIdle());
+  // During an action, the clock skips only through playback, so that the next action finds the page as this one left it.
+  trackTimers(() => pageIs(actions === 0 ? 'idle' : 'playing'));
   trackListeners();
   const { search, hash } = location;
   if (!search.includes('embed=1') || parseEmbedUrl(search, hash).stores) savedWork.open();
@@ -83,7 +84,7 @@ export async function idle(): Promise<void> {
     await tick();
     // The first start of a worker compiles its modules, which must not count against the limit below.
     await Promise.all(InlineWorker.starts);
-    await waitUntil(isIdle);
+    await waitUntil(() => pageIs('idle'));
   } finally {
     actions -= 1;
   }

@@ -6,8 +6,9 @@ import {
   byRole,
   click,
   dialog,
-  expectText,
   expectAbsent,
+  expectAlert,
+  expectText,
   field,
   fill,
   find,
@@ -42,7 +43,7 @@ test('a cancelled search never looks safe, and resumes', async () => {
 
 test('a bad URL value and a bad file are explained', async () => {
   await open('#/check?replicas=1&acks=2');
-  await expectText(byRole('alert'), 'The URL sets acks to “2”');
+  await expectAlert('The URL sets acks to “2”');
   await click(button('Paste your configuration…'));
   const picker = (await dialog()).querySelector('input[type=file]') ?? 'a file picker';
   await upload(picker, 'bad.properties', '\nacks=two');
@@ -101,7 +102,7 @@ test('settings that accept no write say so, and their table is kept for this bui
     build.remove();
   });
   await open('#/check?replicas=1&min-isr=2&kafka=3.2');
-  await expectText(byRole('alert'), 'No write can succeed');
+  await expectAlert('No write can succeed');
   await expectText('check-status', 'says nothing about safety');
   expect(textOf(document.querySelector('table'))).not.toContain('No loss was found');
   expect(readTables().size).toBe(1);

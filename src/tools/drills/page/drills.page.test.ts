@@ -11,6 +11,7 @@ import {
   dialog,
   emptyProfile,
   expectAbsent,
+  expectAlert,
   expectText,
   field,
   fill,
@@ -91,7 +92,7 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
   await click(button('Show what happened'));
   await expectText('drill-verdict', '✓ Solved');
   await open('#/drills/no-such-drill');
-  await expectText(byRole('alert'), 'There is no drill “no-such-drill”');
+  await expectAlert('There is no drill “no-such-drill”');
   await expectText(link(/^Drill 1 /), 'Solved');
 });
 
@@ -217,7 +218,7 @@ test('work that the browser does not save is still handed in, with a warning', a
   });
   await fill(field(/^Your name/), 'Bo');
   await click(button('Begin'));
-  await expectText(byRole('alert'), 'not saving your work');
+  await expectAlert('not saving your work');
   await click(link('Paged again'));
   await click(button('Hint'));
   await click(link('Back to the homework'));
@@ -334,7 +335,7 @@ describe('with two names', () => {
     await find('drill-verdict');
 
     await rename('Bo', 'Correct a typo');
-    await expectText(byRole('alert'), 'differs too much');
+    await expectAlert('differs too much');
     await click(button('Cancel'));
     await rename('Ada Byron', 'Correct a typo');
     await rename('Bo', 'Change the name');

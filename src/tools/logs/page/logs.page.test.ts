@@ -11,6 +11,7 @@ import {
   drawn,
   emptyProfile,
   expectAbsent,
+  expectAlert,
   expectText,
   fill,
   find,
@@ -51,7 +52,7 @@ test('an incident is shared without its lines, and a cut link is explained', asy
   await expectText('caption', 'Broker 7 rejoins the ISR.');
   await expectAbsent('source-line');
   await load(address.slice(0, -30));
-  await expectText(byRole('alert'), 'incomplete');
+  await expectAlert('incomplete');
 });
 
 test('a fresh output that is added to a log decides the advice', async () => {
@@ -94,7 +95,7 @@ test('text that is no log stays in the box, as text, and the commands are shown'
   const text = '<img src=x onerror=alert(1)> hello';
   await open('#/logs');
   await read(text);
-  await expectText(byRole('alert'), 'Not recognized: 1');
+  await expectAlert('Not recognized: 1');
   expect(await byRole('textbox')).toHaveValue(text);
   await expectText(document.body, 'kcat -L -b');
   await read(`${text} ${describeRow(1, '1')}`);
@@ -190,7 +191,7 @@ test('shows the lines that it did not recognize, as text, and the events of brok
     readFileSync(`src/tools/logs/samples/misleading/${name}.txt`, 'utf8');
   await open('#/logs');
   await read(`<b>hello</b>\n${sample('no-partition-number')}`);
-  await expectText(byRole('alert'), 'names no partition number');
+  await expectAlert('names no partition number');
   await click(button('Unrecognized lines'));
   await expectText(byRole('group', 'Unrecognized lines'), '<b>hello</b>');
   await read(sample('disk-failure'));
