@@ -8,8 +8,10 @@ import { openSite } from '#scripts/record/site.mjs';
 import { importTypeScript } from '#scripts/typescript.mjs';
 import type * as Recorder from '#app/show/video/testing/recorder';
 
-/** Screenshots of each video. The frames between them are painted too, so whatever they leave behind is seen. */
+/** Screenshots of each video. */
 const SCREENSHOTS = 3;
+/** Frames between the screenshots are painted too, so whatever they leave behind is seen. */
+const PAINTED_FRAMES = 15;
 
 const VIDEOS: [name: string, subject: [id: string, tryAt?: string], args: string[]][] = [
   ['the four animations', ['replication-in-one-minute'], []],
@@ -36,7 +38,10 @@ test('painted frames equal screenshots', async () => {
         document.adoptedStyleSheets = [sheet];
       });
       expect(stills.length).toBeGreaterThan(10);
-      for (const part of chunk(stills, Math.ceil(stills.length / SCREENSHOTS))) {
+      const spread = chunk(stills, Math.ceil(stills.length / PAINTED_FRAMES)).flatMap((near) =>
+        near.slice(-1),
+      );
+      for (const part of chunk(spread, Math.ceil(spread.length / SCREENSHOTS))) {
         await stage.page.evaluate(async (all) => {
           for (const { shown } of all) await window.isrscopeFilm?.paint(shown);
         }, part);

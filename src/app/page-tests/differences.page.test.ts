@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { choose } from '../testing/choose';
 import {
   all,
   button,
@@ -45,7 +44,7 @@ test('a run is compared with another setting from its menu', async () => {
   await open('#/kafka/slow-follower/3');
   await more('What if…');
   const form = await byRole('form', 'Another setting');
-  await choose(byRole('combobox', undefined, form), 'replica.lag.time.max.ms');
+  await fill(byRole('combobox', undefined, form), 'replica.lag.time.max.ms');
   await fill(field('New value', form), 'soon');
   await click(button('Compare', form));
   await expectText(

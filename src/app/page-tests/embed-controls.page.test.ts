@@ -1,7 +1,6 @@
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { inGuides } from '#testing/guides';
-import { choose } from '../testing/choose';
 import {
   alerts,
   button,
@@ -66,9 +65,9 @@ test('the dialog writes its choices into a URL below the site’s path, once the
   await click(button('Embed…'));
   await field('Embed code');
   await click(field(/^Why/));
-  await choose(field('Theme'), 'dark');
-  await choose(field('Language'), 'zh');
-  await choose(field('Start at'), 'step');
+  await fill(field('Theme'), 'dark');
+  await fill(field('Language'), 'zh');
+  await fill(field('Start at'), 'step');
   await fill(field('Your page’s origin'), 'https://host.example/');
   expect(screen.queryByLabelText('Embed code')).toBeNull();
   await fill(field('Your page’s origin'), 'https://host.example');

@@ -1,7 +1,6 @@
 import { fireEvent, screen } from '@testing-library/dom';
 import { expect, test, vi } from 'vitest';
 import { linkCode } from '#documents/files/link-code';
-import { choose } from '../testing/choose';
 import {
   all,
   button,
@@ -12,6 +11,7 @@ import {
   expectAbsent,
   expectText,
   field,
+  fill,
   find,
   open,
   press,
@@ -92,7 +92,7 @@ test('a what-if changes a setting, ends on its causes, and leaves the screen wit
   await expectText('slide', '“b” was acknowledged and then lost');
 
   await press('w');
-  await choose(field('Also change a setting'), 'min.insync.replicas=1');
+  await fill(field('Also change a setting'), 'min.insync.replicas=1');
   await click(button('What if broker 2 crashes?', dialog()));
   await expectText(
     'room-sentence',

@@ -131,8 +131,11 @@ export async function fill(part: Part, text: string): Promise<void> {
   const options = [...input.querySelectorAll('option')];
   const option = options.find((one) => one.value === text || textOf(one) === text);
   if (options.length > 0 && option === undefined) throw new Error(`There is no option ${text}.`);
+  // Svelte looks for `:checked`, which no option matches in happy-dom.
+  const checked = option && vi.spyOn(input, 'querySelector').mockReturnValue(option);
   fireEvent.input(input, { target: { value: option?.value ?? text } });
   fireEvent.change(input);
+  checked?.mockRestore();
   await idle();
 }
 
