@@ -62,6 +62,8 @@ export default defineConfig({
     { name: 'webkit', testDir: 'e2e/webkit', workers: 1 },
     {
       name: 'firefox',
+      // Each worker would start a Firefox of its own, which costs as much as a test.
+      workers: 1,
       testMatch: 'e2e/core/{playback,storage}.spec.ts',
       use: {
         browserName: 'firefox',
