@@ -144,11 +144,11 @@ test('a document’s tables, lists and replay become text that can be edited', a
   await expect(dialog.getByLabel('With my notes')).toBeVisible();
   await dialog.getByRole('radio', { name: 'PowerPoint' }).check();
   await dialog.getByLabel('Play each movement').uncheck();
-  const slides = Object.values(
-    unzipSync(await powerPointFrom(page, dialog), {
-      filter: ({ name }) => /slides\/slide\d+\.xml$/.test(name),
-    }),
-  ).map((part) => strFromU8(part));
+  const parts = Object.entries(unzipSync(await powerPointFrom(page, dialog)));
+  expect(parts.map(([name]) => name).join()).not.toContain('.mp4');
+  const slides = parts
+    .filter(([name]) => /slides\/slide\d+\.xml$/.test(name))
+    .map(([, part]) => strFromU8(part));
   const slideWith = (words: string) => slides.find((xml) => xml.includes(words)) ?? '';
   expect(slideWith('Our set-up')).toMatch(/ b="1"[^>]*>(?:(?!<a:t>).)*<a:t>faster</);
   expect(slideWith('Nested')).toMatch(/buAutoNum[^>]*startAt="3".* i="1".*now<.*lvl="1".*Nested/);

@@ -1,3 +1,4 @@
+import { PNG } from 'pngjs';
 import { SLIDE_PICTURE_BYTES_MAX } from '#base/limits';
 import { readShareCode } from '#documents/files/share-code';
 import { violations, violationsInBothThemes } from './axe';
@@ -51,7 +52,7 @@ test('the stage and the buttons write a lesson', async ({ simulator, page }) => 
   await expect(simulator.captionText).toContainText(CAPTION);
   await editor.add('More', /another lesson/);
   await page.getByRole('dialog').getByRole('button', { name: 'Log truncation' }).click();
-  for (const name of [/^2\. /, /^3\. /])
+  for (const name of [/^3\. /, /^2\. /])
     await page.getByRole('dialog').getByRole('button', { name }).click();
   expect(await violations(page, { within: 'dialog' })).toEqual([]);
   await page.getByRole('button', { name: 'Add these 2 steps' }).click();
@@ -223,6 +224,17 @@ test('a photo is made upright and small and loses its EXIF block, and a bad file
   await expect(image).toHaveJSProperty('naturalHeight', 1920);
   const stored = (await editor.source()).match(/data:.*/g) ?? [];
   expect(stored.map((data) => bytesOf(data).includes('Exif'))).toEqual([false]);
+
+  await test.step('each further picture gets a name of its own', async () => {
+    for (const number of [2, 3]) {
+      await editor.add('Add: Step');
+      await choose(PNG.sync.write(new PNG({ width: number, height: 1 })));
+      await expect(image).toHaveJSProperty('naturalWidth', number);
+    }
+    expect((await editor.source()).match(/^\[picture-\d\]/gm)).toEqual(
+      [1, 2, 3].map((number) => `[picture-${number}]`),
+    );
+  });
 });
 
 test('a text that the browser cannot store is offered as a file, and the page asks before it is left', async ({

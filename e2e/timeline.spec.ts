@@ -98,4 +98,10 @@ test('a step of a long run can be hit, and the whole run stays within reach', as
   await page.mouse.move(track.x - 20, track.y + 24, { steps: 3 });
   await expect.poll(() => simulator.frame(), 'a drag beyond the edge').toBeLessThan(0.75 * last);
   await page.mouse.up();
+  await simulator.idle();
+  const released = await simulator.frame();
+  await page.evaluate(async () => {
+    for (let paint = 0; paint < 20; paint += 1) await new Promise(requestAnimationFrame);
+  });
+  expect(await simulator.frame(), 'the release ends the pan').toBe(released);
 });

@@ -40,6 +40,13 @@ test('every kind of mark can be inspected with the keyboard', async () => {
   await expectSentence('broker 1 as the leader');
 });
 
+test('only the selected record is pressed', async () => {
+  await open(BUSY);
+  const record = defined(all('record')[1]);
+  await pressOn(record, 'Enter');
+  expect([...document.querySelectorAll('svg.stage [aria-pressed="true"]')]).toEqual([record]);
+});
+
 test('a MiniKafka broker has internals too', async () => {
   await open(`${EXPERIMENT}/fence`);
   await act(mark(/^Broker 2/), 'Inspect');

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import playlistLink from '../../../compatibility/data/c38ea4c4/playlist.link.txt?raw';
 import {
   button,
@@ -115,6 +115,27 @@ test('a lesson that is too large for a link is offered as an HTML file, without 
   await expectText('message', 'too large for a link');
   await click(button('Save as a file', 'message'));
   expect(await field(/notes/)).toHaveProperty('checked', false);
+});
+
+test('Copy takes the link that the dialog shows, with the notes or without them', async () => {
+  await open('#/work');
+  await upload(
+    field('Open a file'),
+    'mine.md',
+    '# Mine\n\n## Start\n\n```run\nproduce a\n```\n\nHello.\n\n<!-- For me. -->\n',
+  );
+  await find('stage');
+  await click(button('Share'));
+  const copy = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  const shown = new Set<string>();
+  for (let time = 0; time < 2; time += 1) {
+    await click(field(/notes/));
+    await click(button('Copy'));
+    const url = await valueOf(field('Link to this frame'));
+    expect(copy).toHaveBeenLastCalledWith(url);
+    shown.add(url);
+  }
+  expect(shown.size).toBe(2);
 });
 
 test('links open with the punctuation after them, when followed, dropped or embedded', async () => {

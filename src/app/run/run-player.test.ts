@@ -55,6 +55,24 @@ test('playing stays at a step for its narration, and then goes on to the end', a
   expect([session.position, player.playing]).toEqual([session.lastFrame, false]);
 });
 
+test('a higher speed shortens the stay at a step too', async () => {
+  const stays: number[] = [];
+  for (const speed of [1, 2, 3] as const) {
+    const { session, player, step } = await open();
+    player.setSpeed(speed);
+    player.toggle();
+    let paints = 0;
+    for (; session.position <= step; await pass(PAINT_MS))
+      if (session.position === step) paints += 1;
+    player.stop();
+    vi.useRealTimers();
+    stays.push(paints);
+  }
+  const [slow = 0, usual = 0, fast = 0] = stays;
+  expect(slow / usual).toBeCloseTo(2, 0);
+  expect(usual / fast).toBeCloseTo(2, 0);
+});
+
 test('playing stops at a question', async () => {
   const { session, player, run } = await open({ asks: true });
   player.toggle();

@@ -244,6 +244,15 @@ describe('a scene', () => {
     expect(embedding.scene.cues.map(({ label }) => label)).toEqual(['crash', 'unavailable']);
   });
 
+  test('does not end on a question that is asked at its last step', async () => {
+    const hash = '#/minikafka/shrink-recover-fence';
+    const { embedding, session } = embedded('&to=shrink&clicker=1', hash, { scenarios });
+    await embedding.start();
+    const last = defined(embedding.scene.cues.at(-1));
+    expect(session.run?.questions.map(({ askedAt }) => askedAt)).toContain(last.frame);
+    expect(last).toMatchObject({ kind: 'step', label: 'shrink' });
+  });
+
   test.each([
     ['&from=nowhere', 'from', /no step “nowhere”. Use one of: start, healthy, crash/],
     ['&from=write&to=crash', 'to', /before the first step. Use one of: write, returns/],

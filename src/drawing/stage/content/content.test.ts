@@ -57,6 +57,14 @@ test('a disconnected follower names its link, and the rule card says what follow
   expect(rule?.verdict).toBe('Broker 3 cannot fetch');
 });
 
+test.each([
+  [3, 1],
+  [1, 3],
+])('a link that is cut only from %i to %i still works the other way', async (from, to) => {
+  const { links } = await after({ type: 'setLink', from, to, state: 'cut' });
+  expect(links.filter(({ state }) => state === 'cut')).toMatchObject([{ worksTowards: from }]);
+});
+
 test('in random runs, a step outlines the brokers that its verdict names, in the rule card’s colour', async () => {
   const runs = await randomRuns();
   const outlines = runs.flatMap(stepsIn).flatMap((frame) => {

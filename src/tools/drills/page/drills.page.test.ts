@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
+import { textsOf } from '#content/questions/method';
 import { codeOf, isOwnVariant, readSubmission } from '../homework/homework-format';
 import { earlierCode } from '../worker/testing/submissions';
 import {
@@ -66,7 +67,9 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
   const [, broker = ''] = /kafka@(\d) zone \w failed/.exec(textOf(await byRole('log'))) ?? [];
   await enter(`repair disk ${broker}`);
   await click(button('Hint'));
+  await expectText('hints', textsOf('silent').advice);
   await click(button('Next hint'));
+  await expectText('hints', textsOf('restarted').advice);
   await expectText('hints', `roker ${broker}`);
   await click(button('A broker is paused'));
   expect(await button('Show what happened')).toBeDisabled();

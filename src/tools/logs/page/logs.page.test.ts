@@ -130,6 +130,8 @@ test('many partitions are listed a page at a time, the worst first, and can be s
   expect(partitions()).toHaveLength(100);
   await fill(byRole('searchbox'), 't2-99');
   await expect.poll(partitions).toEqual(['t2-99']);
+  await open((await link('t2-99')).getAttribute('href') ?? '');
+  await byRole('heading', /t2-99/);
 });
 
 test('without a history, the change is named and the part before it opens', async () => {
