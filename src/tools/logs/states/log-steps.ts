@@ -5,7 +5,8 @@
 // - The old form, with no full stop after B, gives ISR A and then an update to B.
 // - If "ISR updated" to B follows, it gives ISR A.
 // - Otherwise the broker only believed that it led with ISR A, as with NotEnoughReplicasException.
-// - If its next "ISR updated" takes a removed follower back, the history also infers B. `--json` lists only printed states.
+// - If its next "ISR updated" takes a removed follower back, the history also infers B, unless the partition epochs show
+//   further changes in between. `--json` lists only printed states.
 //
 // Each observation then goes through four steps:
 // - It is dropped if its leader epoch or partition epoch is lower than an earlier one. A belief is dropped if another
@@ -65,8 +66,9 @@ export function* logSteps(
     } else {
       const step = states.step(seen, commits(answer, seen) ? 'plain' : 'belief', answer);
       yield step;
-      if (infersShrinks && step.verdict !== 'deposedLeader' && undoes(answer, seen))
-        yield states.step({ ...seen, isr: seen.proposedIsr, proposedIsr: null }, 'update', null);
+      const isUndone = infersShrinks && step.verdict !== 'deposedLeader' && undoes(answer, seen);
+      if (isUndone && !states.hasUnseenChangesBefore(answer?.partitionEpoch ?? null))
+        yield states.inferShrink(seen);
     }
   }
 }
@@ -132,6 +134,23 @@ class States {
   step(seen: Observation, role: Role | null, answer: Observation | null): Step {
     const verdict = role === null ? 'none' : this.apply(seen, role);
     return { seen, verdict, state: this.last, isBelief: role === 'belief', answer };
+  }
+
+  /** Whether more than a shrink and its undoing lead to this partition epoch, such as another broker's time as the leader. */
+  hasUnseenChangesBefore(partitionEpoch: number | null): boolean {
+    const { highestPartitionEpoch: known } = this;
+    return partitionEpoch !== null && known > -Infinity && partitionEpoch > known + 2;
+  }
+
+  /** A shrink raises the partition epoch, so a line that still has the earlier epoch is from before the shrink. */
+  inferShrink(proposal: Observation): Step {
+    const step = this.step(
+      { ...proposal, isr: proposal.proposedIsr, proposedIsr: null },
+      'update',
+      null,
+    );
+    if (step.verdict === 'appended') this.highestPartitionEpoch += 1;
+    return step;
   }
 
   private apply(seen: Observation, role: Role): Step['verdict'] {

@@ -208,3 +208,28 @@ test('an ISR that only a later output shows is not dated from a follower’s sta
   expect(states.map(({ isr }) => isr)).toEqual([null, [1]]);
   expect(states[1]?.time).toBe(Date.UTC(2025, 2, 4, 16));
 });
+
+test('a late line about the state before an inferred shrink is not a second expansion', () => {
+  const lines = [
+    leads(1, 2, 3, '1,3'),
+    shrinking(1, '1,3', '1'),
+    leads(1, 2, 3, '1,3'),
+    leads(1, 2, 4, '1'),
+    updated(1, '1,3', 5),
+  ];
+  expect(statesIn(...lines.map((line, second) => at(second, line)))).toBe(
+    't-0: 1/2/1,3 1/2/1 1/2/1,3',
+  );
+});
+
+test.each([
+  [5, '1/2/1,3 1/2/1 1/2/1,3'],
+  [7, '1/2/1,3'],
+])('a shrink is inferred only if it explains partition epoch %i', (partitionEpoch, states) => {
+  const lines = [
+    leads(1, 2, 3, '1,3'),
+    shrinking(1, '1,3', '1'),
+    updated(1, '1,3', partitionEpoch),
+  ];
+  expect(statesIn(...lines.map((line, second) => at(second, line)))).toBe(`t-0: ${states}`);
+});
