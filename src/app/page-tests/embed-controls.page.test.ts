@@ -1,5 +1,6 @@
 import { screen } from '@testing-library/dom';
-import { expect, test } from 'vitest';
+import { xor } from 'es-toolkit';
+import { expect, test, vi } from 'vitest';
 import { inGuides } from '#testing/guides';
 import {
   alerts,
@@ -81,4 +82,34 @@ test('the dialog writes its choices into a URL below the site’s path, once the
     origin: 'https://host.example',
   });
   expect(url.searchParams.get('parts')).toContain('panel');
+});
+
+test('each switch and size of the dialog changes only its own part of the code that is copied', async () => {
+  await load('#/kafka/leader-failover/0');
+  await click(button('Share'));
+  await click(button('Embed…'));
+  const code = async () => (await valueOf(field('Embed code'))).replaceAll('&amp;', '&');
+  const query = async () => (/\?(.*?)#/.exec(await code())?.[1] ?? '').split('&');
+  for (const [label, parameter] of [
+    [/^Ask the questions/, 'questions=1'],
+    [/^Show the Try it/, 'try=1'],
+    [/^Fit the height/, 'resize=1'],
+    [/^Autoplay/, 'autoplay=1'],
+    [/^Remember/, 'store=1'],
+  ] as const) {
+    const before = await query();
+    await click(field(label));
+    expect(xor(before, await query())).toEqual([parameter]);
+  }
+  await fill(field('View'), 'space-time');
+  expect(await query()).toContain('view=space-time');
+  await fill(field(/^Width/), '1');
+  expect(screen.queryByLabelText('Embed code')).toBeNull();
+  await fill(field(/^Width/), '700');
+  await fill(field(/^Height/), '450');
+  expect(await code()).toMatch(/width\W+700[^]*height\W+450/);
+
+  const copy = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  await click(button('Copy'));
+  expect(copy).toHaveBeenLastCalledWith(await valueOf(field('Embed code')));
 });

@@ -4,6 +4,7 @@ import {
   button,
   byRole,
   click,
+  dialog,
   expectAbsent,
   expectText,
   field,
@@ -37,7 +38,15 @@ test('a fault is moved, resized and deleted without dragging', async () => {
   await fill(field(/^Repair, in seconds/), '6.5');
   await click(button('Apply'));
   expect(await spoken()).toBe('From 1 s to 6.5 s');
+  await pressOn(bar(), 'Enter');
+  await fill(field(/^Start/), '2.5');
+  await click(button('Apply'));
+  expect(await spoken()).toBe('From 2.5 s to 6.5 s');
   await pressOn(bar(), 'Delete');
+  await expectAbsent('fault-bar');
+  await press('Control+z');
+  await pressOn(bar(), 'Enter');
+  await click(button(/^Delete/, dialog()));
   await expectAbsent('fault-bar');
 });
 

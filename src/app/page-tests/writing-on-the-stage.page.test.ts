@@ -14,6 +14,7 @@ import {
   more,
   open,
   press,
+  savedFile,
   sharedLink,
 } from '../testing/user';
 
@@ -65,4 +66,16 @@ test('a sandbox run becomes a lesson, whose link from the editor opens at its st
   expect(frame()).toBe(0);
   await press('End');
   await expectText('stage', 'Crashed');
+});
+
+test('a note joins the step, a slide follows it, and the takeaway goes to the end', async () => {
+  await open('#/teach');
+  await click(button('New lesson'));
+  await saved();
+  await onStage(/Send/);
+  for (const part of [/takeaway/, /note/, /A slide/]) await add('More', part);
+  await click(button('More', 'editor'));
+  expect(await savedFile(menuItem('Download as Markdown'))).toMatch(
+    /produce[^#]*<!-- .* -->\s*## .* \{\.slide\}\s*- .*\s*> Takeaway: .*\s*$/,
+  );
 });

@@ -62,8 +62,10 @@ test('a higher speed shortens the stay at a step too', async () => {
     player.setSpeed(speed);
     player.toggle();
     let paints = 0;
-    for (; session.position <= step; await pass(PAINT_MS))
+    while (session.position <= step) {
       if (session.position === step) paints += 1;
+      await pass(PAINT_MS);
+    }
     player.stop();
     vi.useRealTimers();
     stays.push(paints);
