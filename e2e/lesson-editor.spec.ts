@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { PNG } from 'pngjs';
 import { SLIDE_PICTURE_BYTES_MAX } from '#base/limits';
 import { readShareCode } from '#documents/files/share-code';
@@ -52,11 +53,15 @@ test('the stage and the buttons write a lesson', async ({ simulator, page }) => 
   await expect(simulator.captionText).toContainText(CAPTION);
   await editor.add('More', /another lesson/);
   await page.getByRole('dialog').getByRole('button', { name: 'Log truncation' }).click();
-  for (const name of [/^3\. /, /^2\. /])
+  for (const name of [/^4\. /, /^2\. /])
     await page.getByRole('dialog').getByRole('button', { name }).click();
   expect(await violations(page, { within: 'dialog' })).toEqual([]);
-  await page.getByRole('button', { name: 'Add these 2 steps' }).click();
-  await expect(editor.line('log-truncation')).toBeVisible();
+  await page.getByRole('button', { name: 'Add these 3 steps' }).click();
+  const labels = readFileSync('src/content/course/log-truncation.md', 'utf8').match(
+    /(?<=\{#).*(?=\})/g,
+  );
+  for (const line of ['log-truncation', `from: ${labels?.[1]}`, `to: ${labels?.[3]}`])
+    await expect(editor.line(line)).toBeVisible();
   await editor.saved();
   await expect(editor.message).toHaveText('What you do on the stage is written at the cursor.');
   expect(await violationsInBothThemes(page, { within: '[data-testid="editor"]' })).toEqual([]);

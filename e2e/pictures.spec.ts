@@ -16,6 +16,7 @@ test('a frame is downloaded and copied as PNG, and saved as SVG', async ({ simul
   expect(download.suggestedFilename()).toBe('dead-follower-20.png');
   const { width, height, data } = PNG.sync.read(await readFile(await download.path()));
   expect([width, height]).toEqual([2560, 1440]);
+  expect(data.at(-1), 'The drawing reaches the far corner.').toBe(255);
   const colours = new Set(new Uint32Array(new Uint8Array(data).buffer));
   // The ISR's edge, #1db584, shows that the theme's colours reached the picture.
   expect(colours.has(0xff84b51d)).toBe(true);

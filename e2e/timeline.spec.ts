@@ -104,4 +104,6 @@ test('a step of a long run can be hit, and the whole run stays within reach', as
     for (let paint = 0; paint < 20; paint += 1) await new Promise(requestAnimationFrame);
   });
   expect(await simulator.frame(), 'the release ends the pan').toBe(released);
+  await simulator.timeline.press('End');
+  await expect(page.locator('[data-testid="chapter"][aria-current]')).toBeInViewport();
 });

@@ -272,8 +272,10 @@ describe('what the host says', () => {
   test('moves to a frame and to a step', async () => {
     const frame = embedded('&frame=0');
     await frame.embedding.start();
-    frame.send({ type: 'seek', frame: 4 });
-    await reportedFrame(frame, 4);
+    for (const index of [LAST, 4]) {
+      frame.send({ type: 'seek', frame: index });
+      await reportedFrame(frame, index);
+    }
     frame.send({ type: 'seek', beat: 'recover' });
     await reportedFrame(frame, LAST);
     expect(frame.heard.at(-1)).toMatchObject({ type: 'beat', label: 'recover' });
